@@ -86,6 +86,16 @@ test_sound_volume() {
 	changed_nothing
 }
 
+test_blocked() {
+	replica node1 C0:0:::1:1 data && replica node3 C0:0:::1:1 data && connected
+	touch state/failed.{r1-fs,vm-web,r2-fs,vm-other}
+	offers unfinished resume
+	succeeds repair </dev/null
+	says 'could not stop r1 on node1' 'to see what is next'
+	equals "$(echo state/failed.*)" 'state/failed.r2-fs state/failed.vm-other' "the failures that are left"
+	both_have data
+}
+
 test_plan() {
 	split_brain
 	succeeds repair --plan

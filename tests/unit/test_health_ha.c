@@ -403,9 +403,7 @@ static void failed(void **state)
 	put(&xml, "id=\"r3-fs\" role=\"Started\"", "id=\"r3-fs\" failed=\"true\" role=\"Started\"");
 	says("not healthy: r3-fs has failed on node3; to see what helps, run: ringctl repair r3", "");
 	put(&xml, "failed=\"true\"", "failed=\"true\" blocked=\"true\"");
-	says("not healthy: r3-fs is blocked on node3; find the cause, then run: crm_resource --cleanup -r "
-	     "r3-fs",
-	     "");
+	says("not healthy: r3-fs is blocked on node3; to see what helps, run: ringctl repair r3", "");
 }
 
 static void twice(void **state)

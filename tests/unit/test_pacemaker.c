@@ -251,8 +251,6 @@ static void meta_and_cleanup(void **unused)
 		      "crm_resource --resource vm-a --meta --set-parameter target-role --parameter-value Stopped\n");
 	assert_int_equal(ha_meta("vm-a", "target-role", NULL, &report), 0); /* it was not set */
 	assert_called(QUORUM "crm_resource --resource vm-a --meta --delete-parameter target-role\n");
-	assert_int_equal(ha_cleanup(NULL, &report), 0);
-	assert_called("crm_resource --cleanup\n");
 	assert_int_equal(ha_cleanup("vm-a", &report), 0);
 	assert_called("crm_resource --cleanup --resource vm-a\n");
 	assert_int_equal(report.count, 0);

@@ -75,7 +75,7 @@ static void found_unused(struct evaluation *e, const struct cluster_volume *plan
 		finding_remedy(f, "ringctl drain %s --force", name);
 	} else if (*stalled) {
 		finding_set(&f->text, "%s; %s", f->text, stalled);
-	} else if (v->only || e->facts->ha.failed_actions) {
+	} else if (v->only || v->failed_before) {
 		offer_repair(f);
 	}
 	involve_both(e, f, plan);
@@ -87,12 +87,7 @@ static void found_failed(struct evaluation *e, const struct cluster_volume *plan
 	struct finding *f = found(e, CHECK_VOLUME_FAILED, plan->name, "%s %s%s%s", v->failed,
 				  v->blocked ? "is blocked" : "has failed", v->failed_on ? " on " : "",
 				  v->failed_on ? node_name(e, v->failed_on) : "");
-	if (v->blocked) {
-		finding_set(&f->text, "%s; find the cause, then run: crm_resource --cleanup -r %s", f->text, v->failed);
-		finding_remedy(f, "crm_resource --cleanup -r %s", v->failed);
-	} else {
-		offer_repair(f);
-	}
+	offer_repair(f);
 	involve(e, f, v->failed_on);
 }
 
@@ -208,7 +203,7 @@ static void check_volume(struct evaluation *e, const struct cluster_volume *plan
 	} else if (v->promoted && v->mounted != v->promoted) {
 		struct finding *f = found(e, CHECK_VOLUME_UNMOUNTED, name, "%s is primary on %s but not mounted there",
 					  name, node_name(e, v->promoted));
-		if (e->facts->ha.failed_actions)
+		if (v->failed_before)
 			offer_repair(f);
 		involve_both(e, f, plan);
 	} else if (v->promoted && !*v->stalled && !health_volume_works(e->facts, plan->number)) {

@@ -76,7 +76,8 @@ void switchover_judge_resources(struct switchover_job *job, const struct cluster
 				  v->stuck);
 	} else if (*v->failed) {
 		switchover_doubt(job, plan->name, "%s has failed", v->failed);
-		report_remedy(job->report, "once that is fixed, run", "crm_resource --cleanup -r %s", v->failed);
+		if (starts_with(v->failed, plan->name)) /* it is no guest */
+			report_remedy(job->report, "to see what helps, run", "ringctl repair %s", plan->name);
 	}
 	for (size_t i = 0; i < v->guests; i++)
 		if (v->guest[i].outside)

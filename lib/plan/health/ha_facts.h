@@ -17,22 +17,23 @@
 
 /* A volume as Pacemaker sees it, on any node. */
 struct ha_volume {
-	int promoted;	  /* number of the node */
-	bool twice;	  /* it is promoted on both nodes, which must never happen */
-	int mounted;	  /* number of the node */
-	int only;	  /* the only node that may promote it, as DRBD's fencing has claimed it; 0: both may */
-	bool good[2];	  /* home's and standby's halves are up to date, judged by their promotion scores */
-	bool scored[2];	  /* there are scores: Pacemaker loses them when a node's controller restarts */
-	bool allowed[2];  /* home and standby may use it, where only a person can decide that */
-	bool held[2];	  /* HA_HOLD, likewise */
-	bool aside[2];	  /* HA_ASIDE */
-	bool stopped;	  /* its file system has the target-role Stopped, as during a repair */
-	char failed[24];  /* the resource that has failed, "r1-fs"; "" */
-	int failed_on;	  /* where */
-	bool blocked;	  /* and Pacemaker does not try again */
-	char pending[24]; /* what is being done: "Promoting", "Starting"; "" */
-	bool held_back;	  /* return = auto does not bring it to its preferred node */
-	bool handed_over; /* it is new, and was sent from its home to that node */
+	int promoted;	    /* number of the node */
+	bool twice;	    /* it is promoted on both nodes, which must never happen */
+	int mounted;	    /* number of the node */
+	int only;	    /* the only node that may promote it, as DRBD's fencing has claimed it; 0: both may */
+	bool good[2];	    /* home's and standby's halves are up to date, judged by their promotion scores */
+	bool scored[2];	    /* there are scores: Pacemaker loses them when a node's controller restarts */
+	bool allowed[2];    /* home and standby may use it, where only a person can decide that */
+	bool held[2];	    /* HA_HOLD, likewise */
+	bool aside[2];	    /* HA_ASIDE */
+	bool stopped;	    /* its file system has the target-role Stopped, as during a repair */
+	char failed[24];    /* the resource that has failed, "r1-fs"; "" */
+	int failed_on;	    /* where */
+	bool blocked;	    /* and Pacemaker does not try again */
+	bool failed_before; /* Pacemaker remembers a failure of its replicas or its file system */
+	char pending[24];   /* what is being done: "Promoting", "Starting"; "" */
+	bool held_back;	    /* return = auto does not bring it to its preferred node */
+	bool handed_over;   /* it is new, and was sent from its home to that node */
 
 	/* Clauses for people, or "". */
 	char stalled[240];  /* HA_ATTR_STALLED */

@@ -346,6 +346,16 @@ static void judge_none(struct repair_plan *plan, const struct repair_facts *f)
 	}
 }
 
+/* Pacemaker does nothing with such a volume, so no other way could be taken. */
+static void judge_blocked(struct repair_plan *plan, const struct repair_facts *f)
+{
+	SAY(plan, TROUBLE_UNFINISHED, "Pacemaker could not stop %s on %s, and does not try again by itself", f->volume,
+	    f->blocked);
+	ADVISE(plan, "first end any program or shell that uses /srv/%s there. If it stays blocked, restart %s",
+	       f->volume, f->blocked);
+	way_retry(plan, f);
+}
+
 /* A node that is in the cluster may do anything with its replica, and a frozen volume cannot be stopped. */
 static bool judge_unknown(struct repair_plan *plan, const struct repair_facts *f)
 {
@@ -389,7 +399,9 @@ void repair_decide(struct repair_plan *plan, const struct repair_facts *f)
 	*plan = (struct repair_plan){0};
 	if (judge_unknown(plan, f))
 		return;
-	if (complete[0] && complete[1])
+	if (f->blocked)
+		judge_blocked(plan, f);
+	else if (complete[0] && complete[1])
 		judge_both(plan, f);
 	else if (complete[0] || complete[1])
 		judge_one(plan, f, complete[1]);

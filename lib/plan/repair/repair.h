@@ -63,7 +63,8 @@ struct repair_facts {
 	bool fenced;			  /* the cluster has fencing */
 	bool parity;			  /* its arrays are RAID5 or RAID6 */
 	bool restores;			  /* an empty volume gets its guests back by itself */
-	bool failures;			  /* Pacemaker remembers some */
+	bool failures;			  /* Pacemaker remembers some of its replicas or its file system */
+	const char *blocked;		  /* the node on which Pacemaker has given up stopping one of those; NULL */
 	bool stopped;			  /* a repair has stopped the file system */
 	bool suspected;			  /* a person says that the file system is damaged, although it is mounted */
 	struct repair_replica replica[2]; /* of its home, and of its standby */
@@ -109,6 +110,7 @@ enum repair_verb {
 	REPAIR_PROMOTE,
 	REPAIR_TAKE_BACK,
 	REPAIR_RELEASE, /* ends all holds, and REPAIR_UNMOUNT */
+	REPAIR_RETRY,	/* Pacemaker forgets the failures of the volume and its guests; REPAIR_RELEASE includes that */
 	REPAIR_AWAIT_MIRROR,
 	REPAIR_AWAIT_USE,
 	REPAIR_BLOCKS, /* the node that uses the volume writes this replica's version of the blocks that differ */

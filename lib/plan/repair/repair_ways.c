@@ -238,6 +238,14 @@ void way_resume(struct repair_plan *plan, const struct repair_facts *f)
 		add(way, REPAIR_AWAIT_USE, 0);
 }
 
+void way_retry(struct repair_plan *plan, const struct repair_facts *f)
+{
+	struct repair_way *way = begin(plan, "resume", NULL);
+	SET(way->title, "let Pacemaker try %s again", f->volume);
+	SET(way->effect, "nothing is discarded");
+	add(way, REPAIR_RETRY, 0);
+}
+
 void way_try(struct repair_plan *plan, const struct repair_facts *f, int side)
 {
 	struct repair_way *way = begin(plan, "resume", NULL);
@@ -262,6 +270,7 @@ static const struct {
 	[REPAIR_PROMOTE] = {"promote", "make the replica writable on "},
 	[REPAIR_TAKE_BACK] = {"take-back", "take back the replica that was set aside on "},
 	[REPAIR_RELEASE] = {"release", "hand the volume back to the cluster"},
+	[REPAIR_RETRY] = {"retry", "let Pacemaker forget the volume's failures"},
 	[REPAIR_AWAIT_MIRROR] = {"await-mirror", "wait until the replicas are connected"},
 	[REPAIR_AWAIT_USE] = {"await-use", "wait until the volume is in use"},
 	[REPAIR_BLOCKS] = {"blocks", "give all disks the chosen version of each block, from "},

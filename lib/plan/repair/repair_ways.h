@@ -13,6 +13,8 @@ void way_fsck(struct repair_plan *plan, const struct repair_facts *facts, int si
 void way_blocks(struct repair_plan *plan, const struct repair_facts *facts, int side); /* -1: all are decided */
 void way_empty(struct repair_plan *plan, const struct repair_facts *facts); /* but never of a volume in use */
 void way_resume(struct repair_plan *plan, const struct repair_facts *facts);
+/* For a volume that is blocked. */
+void way_retry(struct repair_plan *plan, const struct repair_facts *f);
 void way_try(struct repair_plan *plan, const struct repair_facts *facts,
 	     int side); /* "resume"; the other stays aside */
 

@@ -124,7 +124,7 @@ int ha_node_attribute(const char *node, const char *name, const char *value, str
 int ha_transient_attribute(const char *node, const char *name, const char *value, struct report *report);
 /* Sets a meta attribute of a resource ("target-role", "is-managed"); value NULL removes it. */
 int ha_meta(const char *resource, const char *name, const char *value, struct report *report);
-/* Forgets the failures of a resource (or of all: NULL), so that it is tried again. */
+/* Forgets the failures of a resource, so that it is tried again. */
 int ha_cleanup(const char *resource, struct report *report);
 
 /*

@@ -181,8 +181,7 @@ int ha_meta(const char *resource, const char *name, const char *value, struct re
 
 int ha_cleanup(const char *resource, struct report *report)
 {
-	return run_checked(RUN_ARGV("crm_resource", "--cleanup", resource ? "--resource" : NULL, resource), PATIENCE,
-			   WHERE, report);
+	return run_checked(RUN_ARGV("crm_resource", "--cleanup", "--resource", resource), PATIENCE, WHERE, report);
 }
 
 /* --- without a check for quorum ------------------------------------------------------------- */

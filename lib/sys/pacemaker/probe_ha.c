@@ -160,12 +160,18 @@ static void take_guest(struct ha_facts *ha, const struct ha_resource *r, const c
 	note_pending(guest->pending, sizeof guest->pending, r);
 }
 
-static void take_failures(struct ha_facts *ha, const struct ha_state *state)
+static void take_failures(struct health_facts *facts, const struct ha_state *state)
 {
 	for (size_t i = 0; i < state->failed_actions; i++) {
-		struct ha_guest *guest = find_guest(ha, state->failure[i].id);
+		const char *id = state->failure[i].id;
+		struct ha_guest *guest = find_guest(&facts->ha, id);
 		if (guest)
 			guest->failed_before = true;
+		for (int k = 0; k < facts->cluster->n; k++) {
+			const char *name = facts->cluster->volume[k].name;
+			facts->ha.volume[k].failed_before |=
+				strcmp(id, ha_name(HA_DRBD, name).s) == 0 || strcmp(id, ha_name(HA_FS, name).s) == 0;
+		}
 	}
 }
 
@@ -400,7 +406,7 @@ void ha_facts_make(struct health_facts *facts, const struct ha_state *state, con
 	ha->failed_actions = state->failed_actions;
 	take_nodes(facts, state);
 	take_resources(facts, state);
-	take_failures(ha, state);
+	take_failures(facts, state);
 	take_fencers(facts, state);
 	take_halves(facts, state);
 	take_clauses(facts, state);

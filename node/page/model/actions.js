@@ -495,7 +495,6 @@ const SIMPLE = {
 		'Pacemaker takes charge of this guest. It starts or stops it, if it is not as it should be.',
 	],
 	'crm_resource --cleanup': ['Clear the failures', 'Clear', RETRIES],
-	'crm_resource --cleanup -r *': ['Try again', 'Try again', `Mend the cause first. ${RETRIES}`],
 };
 
 /** @param {string} command */

@@ -130,7 +130,7 @@ static void say_end(struct repair *repair, const struct repair_way *way)
 			   "ringctl restore --all");
 	else if (strcmp(way->name, "empty") == 0)
 		printf("%s is empty; its guests now come back from their backups\n", volume);
-	else if (undone || (!ran && !has_step(way, REPAIR_AWAIT_USE)))
+	else if (undone || has_step(way, REPAIR_RETRY) || (!ran && !has_step(way, REPAIR_AWAIT_USE)))
 		say_result(stdout, xstrdup(undone ? "the repair is undone" : "that is done"),
 			   "to see what is next, run", "ringctl repair %s", volume);
 	else

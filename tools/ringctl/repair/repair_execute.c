@@ -160,13 +160,38 @@ static int unmount(const struct job *job)
 	return ha_meta(fs.s, "target-role", "Stopped", job->report) < 0 ? -1 : await_stop(job, fs.s, NULL);
 }
 
-/* Old failures would keep the volume down for minutes. */
+static bool has_failed(const struct ha_state *state, const char *resource)
+{
+	for (size_t i = 0; i < state->failed_actions; i++)
+		if (strcmp(state->failure[i].id, resource) == 0)
+			return true;
+	return false;
+}
+
+/* Old failures would keep the volume or its guests down for minutes. Those of others may still be needed. */
+static int retry(const struct job *job)
+{
+	const struct repair_facts *f = &job->repair->facts;
+	struct ha_state state;
+	if (ha_cleanup(ha_name(HA_CLONE, job->volume).s, job->report) < 0 ||
+	    ha_cleanup(ha_name(HA_FS, job->volume).s, job->report) < 0)
+		return -1;
+	int result = 0;
+	ha_state_read(&state);
+	for (size_t i = 0; i < f->guests && result == 0; i++) {
+		const struct ha_name guest = ha_name(HA_GUEST, f->guest[i].name);
+		result = has_failed(&state, guest.s) ? ha_cleanup(guest.s, job->report) : 0;
+	}
+	ha_state_free(&state);
+	return result;
+}
+
 static int release(const struct job *job)
 {
 	for (int side = 0; side < 2; side++)
 		if (job->repair->facts.replica[side].answers && on_node(job, side, "ready", RUN_ENDLESS) < 0)
 			return -1;
-	if (ha_cleanup(NULL, job->report) < 0 || lift(job, HA_HOLD, 0) < 0 || lift(job, HA_HOLD, 1) < 0)
+	if (retry(job) < 0 || lift(job, HA_HOLD, 0) < 0 || lift(job, HA_HOLD, 1) < 0)
 		return -1;
 	return ha_meta(ha_name(HA_FS, job->volume).s, "target-role", NULL, job->report);
 }
@@ -188,13 +213,13 @@ static int take(const struct job *job, enum repair_verb verb)
 	case REPAIR_UNMOUNT:
 		return unmount(job);
 	case REPAIR_PROMOTE:
-		return lift(job, HA_HOLD, job->side) < 0 || ha_cleanup(NULL, job->report) < 0
-			       ? -1
-			       : await_start(job, is_promoted);
+		return lift(job, HA_HOLD, job->side) < 0 || retry(job) < 0 ? -1 : await_start(job, is_promoted);
 	case REPAIR_TAKE_BACK:
 		return lift(job, HA_ASIDE, job->side);
 	case REPAIR_RELEASE:
 		return release(job);
+	case REPAIR_RETRY:
+		return retry(job);
 	case REPAIR_AWAIT_MIRROR:
 		return await_start(job, is_mirrored);
 	case REPAIR_AWAIT_USE:

@@ -18,7 +18,8 @@ static void take_cluster(struct repair *repair, const struct health_facts *h)
 	struct repair_facts *f = &repair->facts;
 	const struct ha_volume *v = &h->ha.volume[repair->volume->number - 1];
 	f->obstacle = h->pacemaker && h->ha.halted ? "the cluster is being switched off" : restart_obstacle(h);
-	f->failures = h->ha.failed_actions;
+	f->failures = v->failed_before;
+	f->blocked = v->blocked && v->failed_on ? h->cluster->node[v->failed_on - 1].name : NULL;
 	f->stopped = v->stopped;
 	for (int side = 0; side < 2; side++) {
 		struct repair_replica *r = &f->replica[side];
