@@ -97,6 +97,10 @@ static void check_secrets(struct evaluation *e)
 		      "web interface, or run: ringlet here export >%s.tar",
 		      profile->name)
 			->urgency = profile->backup_to ? URGENCY_WARNING : URGENCY_NOTE;
+	if (e->facts->medium_unknown && profile->backup_to)
+		found(e, CHECK_RECOVERY_MEDIUM_NONE, "",
+		      "no recovery medium is known, and you would need one after a fire; "
+		      "make it in the web interface, or with 'ringlet recovery-medium'");
 	if (e->facts->medium_lacks && profile->backup_to)
 		found(e, CHECK_RECOVERY_MEDIUM_OUTDATED, "", "the recovery medium lacks %s; make a new one",
 		      e->facts->medium_lacks)

@@ -81,6 +81,7 @@ struct health_facts {
 	const char *job_said;		     /* a job has stopped */
 	bool unfetched;			     /* STORED_UNFETCHED */
 	bool exposed;			     /* keys of a network boot are still in use (plan/node/exposed.h) */
+	bool medium_unknown;		     /* this node has no RECOVERY_RECORD */
 	const char *medium_lacks;	     /* what has changed since the recovery medium was made */
 	bool medium_works;		     /* all the same */
 	const char *updates_said;	     /* updates that are due */

@@ -338,6 +338,7 @@ export const CHECKS = {
 	'certificate-expires': ['web.md#trust-the-certificate'],
 	'job-stopped': ['web.md#run-the-cluster', page('Show the job', 'settings', 'last-job')],
 	'profile-not-saved': ['backup.md#what-to-keep-off-site', secrets],
+	'recovery-medium-none': ['backup.md#what-to-keep-off-site', medium],
 	'recovery-medium-outdated': ['backup.md#what-to-keep-off-site', medium],
 	'secrets-exposed': ['install.md#over-the-network'],
 	'root-hash-exposed': ['security.md#a-lost-root-password'],

@@ -21,6 +21,7 @@
 #include "plan/failover/alone.h"
 #include "plan/node/exposed.h"
 #include "plan/node/files.h"
+#include "plan/cluster/outside.h"
 #include "plan/node/recovery_record.h"
 #include "plan/node/stored.h"
 #include "plan/ring/port_text.h"
@@ -255,15 +256,20 @@ static void gather_recovery_medium(struct health_facts *facts, const char *root)
 {
 	static const char *const lacks[] = {
 		[RECOVERY_OTHER_SETTINGS] = "the latest settings",
+		[RECOVERY_OTHER_ADDRESS] = "the present address of the backup server",
 		[RECOVERY_OTHER_RELEASE] = "this release, and may not understand newer backups",
 		[RECOVERY_OTHER_ACCESS] = "the present keys, logins or backup destinations, so a recovery may fail",
 	};
-	static char *record, *sums;
-	if (!said(&record, root, RECOVERY_RECORD) || !said(&sums, root, FILES_SUMS))
+	static char *record, *sums, *addresses;
+	if (!said(&sums, root, FILES_SUMS))
 		return;
-	const enum recovery_match match = recovery_record_compare(record, facts->cluster->profile->text, sums);
+	facts->medium_unknown = !said(&record, root, RECOVERY_RECORD);
+	if (facts->medium_unknown)
+		return;
+	const enum recovery_match match = recovery_record_compare(record, facts->cluster->profile, sums,
+								  said(&addresses, root, ADDRESSES_FILE) ?: "");
 	facts->medium_lacks = lacks[match];
-	facts->medium_works = match == RECOVERY_OTHER_SETTINGS;
+	facts->medium_works = match < RECOVERY_OTHER_RELEASE;
 }
 
 /* What others have noted: `ringctl boot` about the disks, `ringctl care`, and the daily look for updates. */

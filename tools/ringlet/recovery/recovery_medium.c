@@ -28,7 +28,7 @@ struct making {
 	struct connection *conn;
 	const char *base;
 	struct iso_areas areas;
-	char *passphrase, *path;
+	char *passphrase, *path, *addresses;
 	int64_t made;
 	bool answers[NODES_MAX];
 	int told; /* nodes that know of the medium */
@@ -104,16 +104,16 @@ static struct json_object *gather_content(struct making *m, struct report *repor
 	if (secrets_make_ssh_key(&private_key, &public_key, report) < 0)
 		return NULL;
 	struct json_object *content = json_object_new_object();
-	char *text = profile_after_installation(profile), *addresses = ask_nodes(m);
+	char *text = profile_after_installation(profile);
+	m->addresses = ask_nodes(m);
 	json_put_string(content, "profile", text);
 	json_put_string(content, "secrets", m->conn->secrets.text);
 	json_object_object_add(content, "files", stored_files(profile, &m->conn->secrets));
-	json_put_string(content, "addresses", addresses);
+	json_put_string(content, "addresses", m->addresses);
 	json_put_string(content, "key", private_key);
 	json_put_string(content, "public", public_key);
 	secret_forget(private_key);
 	free(public_key);
-	free(addresses);
 	free(text);
 	return content;
 }
@@ -146,7 +146,7 @@ static void tell_nodes(struct making *m, struct report *report)
 	const struct connection *conn = m->conn;
 	struct file_list files;
 	node_files(&files, &conn->loaded.cluster, &conn->secrets, 1, NULL);
-	char *record = recovery_record(conn->loaded.profile.text, file_find(&files, FILES_SUMS)->content);
+	char *record = recovery_record(&conn->loaded.profile, file_find(&files, FILES_SUMS)->content, m->addresses);
 	for (int node = 1; node <= conn->loaded.cluster.n; node++) {
 		const bool told = m->answers[node - 1] &&
 				  node_ssh_put(&conn->ssh, node, RECOVERY_RECORD, record, strlen(record), NULL) == 0;
@@ -211,6 +211,7 @@ int recovery_medium_make(struct connection *conn, const struct recovery_options 
 	}
 	iso_areas_free(&m.areas);
 	secret_forget(m.passphrase);
+	free(m.addresses);
 	free(m.path);
 	return result;
 }
