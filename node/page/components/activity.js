@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tasks with their steps: all of them on a page, and the current ones in a drawer, beside uploads and background work.
 import { cureFor } from '../model/cures.js';
-import { timeLeft, formatTime, sentence } from '../model/format.js';
+import { clusterNow, timeLeft, formatTime, sentence } from '../model/format.js';
 import { user } from '../model/ringctl.js';
 import { answering, cancelTask, isRecent, tasks } from '../model/tasks.js';
 import { inPlainWords } from '../model/wording.js';
@@ -214,7 +214,7 @@ export function lastTask(name, ended = false) {
 /** One line with a task's progress or result; null if the task ended long ago. @param {Task} task */
 export function taskLine(task) {
 	const { state, status, ended, args, output, from } = task;
-	if (status !== null && Date.now() - (ended ?? 0) > RESULT_SHOWN) return null;
+	if (status !== null && 1000 * clusterNow() - (ended ?? 0) > RESULT_SHOWN) return null;
 	const what = inPlainWords(args);
 	const last = resultOf(task) ?? '';
 	const notes = output.slice(-OUTPUT_LINES, -1).filter(line => /(^|: )(error|warning|note): /.test(line));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Performance graphs of a node or guest over an hour, a day or a month. The pointer or the arrow keys select a point.
-import { formatSize, formatTime, wallClock } from '../model/format.js';
+import { clusterNow, formatSize, formatTime, wallClock } from '../model/format.js';
 import { ringctlJson } from '../model/ringctl.js';
 import { lineChart } from '../ui/charts.js';
 import { button, h, svg } from '../ui/dom.js';
@@ -250,7 +250,7 @@ export const graphs = guest => (nodes, current, memory) => {
 		h(
 			'div',
 			{ class: 'buttons' },
-			h('h2', {}, 'Performance ', h('small', { class: 'quiet' }, wallClock(Date.now() / 1000).zone)),
+			h('h2', {}, 'Performance ', h('small', { class: 'quiet' }, wallClock(clusterNow()).zone)),
 			choices,
 		),
 		all.length

@@ -4,7 +4,7 @@
 import { perform } from './confirm.js';
 import { unanswered } from './known.js';
 import { guestNameError } from '../model/actions.js';
-import { formatTime, timeZone, without } from '../model/format.js';
+import { clusterNow, formatTime, timeZone, without } from '../model/format.js';
 import { parseOutput, ringctlJson, run, whyFailed } from '../model/ringctl.js';
 import { tasks } from '../model/tasks.js';
 import { dialog } from '../ui/dialog.js';
@@ -73,7 +73,7 @@ async function fetchList(from) {
 		from.again = false;
 		const answer = await run(null, ['ringctl', 'backup', 'list', ...from.args, '--json']);
 		const list = parseOutput(answer)?.backups;
-		Object.assign(from, list ? { list, time: Date.now() / 1000, why: '' } : { why: whyFailed(answer) });
+		Object.assign(from, list ? { list, time: clusterNow(), why: '' } : { why: whyFailed(answer) });
 		merge();
 		redraw();
 	} while (from.again);

@@ -3,7 +3,7 @@
 import { perform } from '../components/confirm.js';
 import { jsonQuery, unanswered } from '../components/known.js';
 import { testBackup } from '../model/actions.js';
-import { formatTime as date, plural, sentence, timeAgo, without } from '../model/format.js';
+import { clusterNow, formatTime as date, plural, sentence, timeAgo, without } from '../model/format.js';
 import { run } from '../model/ringctl.js';
 import { tasks } from '../model/tasks.js';
 import { button, embed, h } from '../ui/dom.js';
@@ -128,7 +128,7 @@ const reportRow = ({ name, excepted, stored, left_out: leftOut, test }) =>
 /** The report for an auditor or an insurer. @type {Page} */
 export const reportPage = () => cluster => {
 	/** @type {Known<BackupStatus>} */
-	const known = hasNoBackups(cluster) ? { time: Date.now() / 1000 } : backupStatus();
+	const known = hasNoBackups(cluster) ? { time: clusterNow() } : backupStatus();
 	const all = known.value;
 	const header = [
 		pageHeader(
@@ -141,7 +141,7 @@ export const reportPage = () => cluster => {
 	if (!all) return [header, !known.why && empty(known.time ? 'This cluster makes no backups.' : 'Loading …')];
 	askScreens(all.guests);
 	const proven = all.guests.filter(
-		({ test }) => test?.verdict === 'booted' && Date.now() / 1000 - (test.booted ?? 0) < MONTH,
+		({ test }) => test?.verdict === 'booted' && clusterNow() - (test.booted ?? 0) < MONTH,
 	).length;
 	const titles = ['Guest', 'Last backup', 'Verdict', 'What was seen', 'Last booted', 'Screen'];
 	return [

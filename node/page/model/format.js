@@ -29,9 +29,20 @@ export function timeLeft(seconds) {
 			: `${Math.round(seconds / 3600)} h left`;
 }
 
+/** The seconds by which the cluster's clock is ahead of the browser's. */
+let ahead = 0;
+
+/** The present by the cluster's clock, in seconds since 1970. */
+export const clusterNow = () => Date.now() / 1000 + ahead;
+
+/** @param {number} time what the clock of the node that serves the page has just said */
+export function setClusterNow(time) {
+	ahead = time - Date.now() / 1000;
+}
+
 /** The time that has passed, such as "5 h". @param {number} time seconds since 1970 */
 export function timeSince(time) {
-	const minutes = Math.max(0, Math.floor((Date.now() / 1000 - time) / 60));
+	const minutes = Math.max(0, Math.floor((clusterNow() - time) / 60));
 	return minutes < 90
 		? `${minutes} min`
 		: minutes < 2880
@@ -44,7 +55,7 @@ export function timeSince(time) {
  * @param {number} time seconds since 1970
  */
 export const timeAgo = time =>
-	time - Date.now() / 1000 < 3600 ? `${timeSince(time)} ago` : 'in the future: check the clocks';
+	time - clusterNow() < 3600 ? `${timeSince(time)} ago` : 'in the future: check the clocks';
 
 /** The age of a guest's last backup. @param {number | null | undefined} time null: it has none */
 export const backupAge = time => (time ? timeAgo(time) : time === null ? 'none' : 'unknown');

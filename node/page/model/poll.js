@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Polls the status, guests and load of all nodes while the browser's tab is visible. A poll starts several programs, so
 // it runs when a journal reports a change, and seldom otherwise.
+import { clusterNow } from './format.js';
 import { askAgain, ringctlJson, setLocalNode } from './ringctl.js';
 
 /** @import { Known } from './ringctl.js' */
@@ -95,6 +96,7 @@ export function startPolling(changed) {
 	/** Keeps a node's status, and marks it when it has grown old. @param {string | null} node null: this one */
 	async function refresh(node) {
 		const asked = Date.now();
+		const time = clusterNow();
 		/** @type {Status | null} */
 		const status = await ringctlJson(node, ['status']);
 		const left = asked + STALE - Date.now();
@@ -104,7 +106,7 @@ export function startPolling(changed) {
 			changed(state);
 		};
 		state.status.set(status.node, status);
-		state.last.set(status.node, { status, time: asked / 1000 });
+		state.last.set(status.node, { status, time });
 		if (left > 0) state.stale.delete(status.node);
 		else state.stale.add(status.node);
 		clearTimeout(expiry.get(status.node));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs ringctl and other commands as root through Cockpit: on this node or, by ssh over the ring, on another. A node of
 // null always means this one.
+import { clusterNow } from './format.js';
 
 /**
  * ssh to another node, with the options of lib/plan/cluster/ring_ssh.c.
@@ -116,7 +117,7 @@ export async function askAgain(known, node, args) {
 	const answer = await run(node, ['ringctl', ...args, '--json']);
 	const value = parseOutput(answer);
 	if (value?.known === false) return { ...known, why: 'Pacemaker does not answer' };
-	return value ? { value, time: Date.now() / 1000 } : { ...known, why: whyFailed(answer) };
+	return value ? { value, time: clusterNow() } : { ...known, why: whyFailed(answer) };
 }
 
 /** A failed command's message, without ringctl's marks. @param {CommandResult} answer */

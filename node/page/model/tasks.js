@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Starts, follows and cancels tasks. A task runs as a systemd service, so it goes on if the page is closed. Each node
 // keeps records of its tasks, which include those of other browsers, and commands that were typed in a shell.
+import { setClusterNow } from './format.js';
 import { createPoller, sleep } from './poll.js';
 import { commandOn, isLocal, lineSplitter, messageLines, quote, ringctlJson, run, user } from './ringctl.js';
 import { inPlainWords, sentenceFor } from './wording.js';
@@ -83,6 +84,7 @@ const fetchRecords = node => ringctlJson(node, ['tasks', '--here']);
 function update(node, answer) {
 	if (answer) answering.add(node);
 	else answering.delete(node);
+	if (answer && isLocal(node)) setClusterNow(answer.time);
 	if (answer && !opened.has(node)) opened.set(node, 1000 * answer.time);
 	/* A node that answers without such a task has restarted. The task may have finished before that. */
 	for (const task of unfinished(node))

@@ -11,7 +11,7 @@ import { unanswered } from '../components/known.js';
 import { shellPage } from '../components/terminal.js';
 import * as actions from '../model/actions.js';
 import { aboutNode } from '../model/findings.js';
-import { formatSize, formatSpeed, timeSince } from '../model/format.js';
+import { clusterNow, formatSize, formatSpeed, timeSince } from '../model/format.js';
 import { run } from '../model/ringctl.js';
 import { moveObstacle } from '../model/tasks.js';
 import { dialog } from '../ui/dialog.js';
@@ -201,7 +201,7 @@ function summary(n, cluster) {
 	const facts = properties({
 		Address: n.address,
 		Model: [vendor, model].filter(Boolean).join(' ') || 'unknown',
-		Uptime: uptime ? timeSince(Date.now() / 1000 - uptime) : 'unknown',
+		Uptime: uptime ? timeSince(clusterNow() - uptime) : 'unknown',
 		Kernel: kernel ?? 'unknown',
 		Release: releaseOf(n),
 		Role: n.spare && 'spare: it runs guests only while another node is away',

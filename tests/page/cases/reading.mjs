@@ -121,4 +121,17 @@ async function narrow() {
 	await page.wait("(result => result.scrollWidth <= result.clientWidth)(document.querySelector('.task .result'))");
 }
 
-export default { oneClock, oneLanguage, contrast, narrow };
+/** The node's clock, which is this process's, is three days ahead of the browser's. */
+async function wrongClock() {
+	await edit('stored', 'status --json', () => {}); /* its backups are of last night */
+	const { now } = Date;
+	Date.now = () => now() + 3 * 86400e3;
+	try {
+		const page = await see('stored');
+		await page.wait(`/Oldest: [34] days ago/.test(${TEXT})`);
+	} finally {
+		Date.now = now;
+	}
+}
+
+export default { oneClock, wrongClock, oneLanguage, contrast, narrow };
