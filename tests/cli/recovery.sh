@@ -81,7 +81,7 @@ recover() { # STATUS ANSWER...
 }
 two_elsewhere=("$passphrase" 1 2 198.51.100.21 '' '' '') # number, count, address, gateway, name server, disks
 settings() { grep -v '^;' plan/profile.conf >settings; }
-status_of() { "$ringctl" status --json --root "$1" | jq -c '[.findings[] | select(.code == "recovery-medium-outdated") | .urgency]'; }
+status_of() { "$ringctl" status --json --root "$1" | jq -c '[.findings[] | select(.code == "recovery-medium-\($code)") | .urgency]' --arg code "${2-outdated}"; }
 
 test_sealed() {
 	file_lacks $medium "$password" "$passphrase" 'PRIVATE KEY' nas.office.test 192.0.2.11
@@ -143,12 +143,16 @@ test_passphrase_is_not_shown() {
 
 test_status() {
 	rm node?/var/lib/ringlet/recovery-medium
-	equals "$(status_of node1)" '[]'
+	equals "$(status_of node1)$(status_of node1 none)" '[]["note"]'
 	mkdir -p node2/var/cache/ringlet && cp base.iso node2/var/cache/ringlet/
 	here 0 recovery-medium --passphrase-file - <passphrase
 	succeeds "$ringlet" unlock node2/root/.ringlet/media/c-recovery.iso -o opened <passphrase
 	cmp own.crt opened/own.crt
-	for node in node1 node2 node3; do equals "$(status_of $node)" '[]'; done
+	for node in node1 node2 node3; do equals "$(status_of $node)$(status_of $node none)" '[][]'; done
+	line node2/var/lib/ringlet/addresses '203.0.113.9 nas.office.test'
+	equals "$(status_of node2)" '[]' 'with a public address'
+	line node2/var/lib/ringlet/addresses '192.0.2.90 nas.office.test'
+	equals "$(status_of node2)" '["note"]' 'with another address'
 	sed -i 's/^count = 4/count = 5/; 1i ; a comment' c.conf && succeeds "$ringlet" iso c.conf node1 -o out --base base.iso
 	installs() { plan_of out/c-node1.iso && cp -r plan/root/etc/ringlet node1/etc/; }
 	installs && equals "$(status_of node1)" '[]' 'with other disks'
@@ -193,8 +197,12 @@ first_server_runs() {
 
 test_more_servers_take_the_answers() {
 	recover 0 "$passphrase" 1 4 yes 198.51.100.21 '' '' '' 2026-12-22 recover
-	says 'fit: 1'
+	says 'fit: 1' 'each server needs 2 like these'
 	first_server_runs
+	server 64G 1T 'disk nvme2n1 size=1T serial=N3 transport=nvme'
+	recover 1 "$passphrase" 2 198.51.100.21 recover stop
+	says 'but found 3' 'were chosen at the first server' && lacks "Type 'recover'"
+	server 64G 1T
 	recover 0 "$passphrase" 5 198.51.100.21 '<' 4 '' recover
 	says 'has only 4 servers' 'becomes node4, at 198.51.100.24' 'backups: 2026-12-22 23:59'
 	diff -r --no-dereference -x authorized_keys -x files.sha256 {first,plan}/nodes/node4
@@ -254,6 +262,21 @@ test_unreachable_backups() {
 	server 64G 1T '  nvme1n1p1 ext4 start=1048576 size=1073741824 label=home'
 	recover 1 "${two_elsewhere[@]}" usb:home '' recover stop
 	says 'nvme1n1: has the backups'
+}
+
+# The played restic takes only the new login, at the new place.
+test_new_login() {
+	sed -i 's|^to = .*|to = s3:https://gone.test/b\ncopy-to = s3:https://far.test/b|' c.conf
+	printf '[backup]\nAWS_ACCESS_KEY_ID = a\nAWS_SECRET_ACCESS_KEY = b\nAWS_SESSION_TOKEN = c\n' >>c.secrets
+	succeeds make_medium --passphrase-file passphrase
+	rm bin/restic
+	play restic "[ \"\$RESTIC_REPOSITORY \$AWS_ACCESS_KEY_ID \$AWS_SECRET_ACCESS_KEY\$AWS_SESSION_TOKEN\" = 's3:https://new.test/b me k;e y' ] &&
+		RESTIC_REPOSITORY=/run/nas exec '$restic' \"\$@\""
+	recover 0 "${two_elsewhere[@]}" s3:https://new.test/b '' s3:https://new.test/b me 'k;e y' '' recover
+	lacks 'k;e y'
+	equals "$(grep AWS_ plan/nodes/node2/root/etc/ringlet/backup.env | sort | xargs)" \
+		'AWS_ACCESS_KEY_ID=me AWS_SECRET_ACCESS_KEY=k;e y COPY_AWS_ACCESS_KEY_ID=a COPY_AWS_SECRET_ACCESS_KEY=b COPY_AWS_SESSION_TOKEN=c'
+	file_has plan/nodes/node2/root/root/.ringlet/kept.json 'k;e y'
 }
 
 # Of a node that the new ring lacks.

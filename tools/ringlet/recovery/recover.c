@@ -155,8 +155,16 @@ static int refuse_disks(const struct recovery *r, struct report *report)
 					    "belongs to a Ringlet node, so it may be newer than any backup. Start the "
 					    "server from its disks. To lose them instead, stop, and run wipefs -a on "
 					    "each of them");
-	if (setup_plan_erasing(&plan, cluster, r->node, own->disks, own->disk_count, report) != 0)
+	if (setup_plan_erasing(&plan, cluster, r->node, own->disks, own->disk_count, report) != 0) {
+		if (r->node > 1)
+			report_warning(
+				report, NULL,
+				"the disks were chosen at the first server. To go on, switch this one off, give it "
+				"such disks, and start it again; the other servers wait. If you cannot, choose "
+				"Look on every server, run wipefs -a on the disks of those that are installed, "
+				"and begin again. That loses only what guests have written since the recovery");
 		return -1;
+	}
 	for (unsigned i = 0; i < plan.targets; i++)
 		if (holds_backups(cluster->profile, plan.target[i].disk) ||
 		    holds_backups(&r->former, plan.target[i].disk))
@@ -215,6 +223,7 @@ static int open_medium(struct recovery *r, const char *medium, struct report *re
 	if (!envelope)
 		return 1;
 	r->content = unlock(envelope);
+	r->former_secrets = xstrdup(json_string(r->content, "secrets"));
 	r->made = json_int(envelope, "made");
 	json_object_put(envelope);
 	const int result = profile_read_text(&r->former, "profile", json_string(r->content, "profile"), &warnings);
@@ -253,6 +262,7 @@ static void recovery_free(struct recovery *r)
 		free(r->setting[i]);
 	setup_free(&r->setup);
 	servers_free(&r->servers);
+	secret_forget(r->former_secrets);
 	profile_free(&r->former);
 	json_object_put(r->content);
 }

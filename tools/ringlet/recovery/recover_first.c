@@ -175,21 +175,70 @@ static int join_lan(struct recovery *r, struct report *report)
 	return lan_join(&r->lan, report);
 }
 
+static enum destination_kind kind_of(const char *to)
+{
+	struct destination dest;
+	destination_parse(&dest, to ?: "");
+	const enum destination_kind kind = dest.kind;
+	destination_free(&dest);
+	return kind;
+}
+
 /* It replaces the second destination if it is of that kind alone, because then that one's login fits. */
 static void move_destination(struct recovery *r, const char *to)
 {
-	const char *names[] = {to, r->former.backup_to, r->former.backup_copy_to ?: ""};
-	enum destination_kind kind[3];
-	for (int i = 0; i < 3; i++) {
-		struct destination dest;
-		destination_parse(&dest, names[i]);
-		kind[i] = dest.kind;
-		destination_free(&dest);
-	}
+	const enum destination_kind kind = kind_of(to);
+	const bool copy = kind && kind == kind_of(r->former.backup_copy_to) && kind != kind_of(r->former.backup_to);
 	free(r->setting[SETTING_TO]);
 	free(r->setting[SETTING_COPY_TO]);
 	r->setting[SETTING_TO] = r->setting[SETTING_COPY_TO] = NULL;
-	r->setting[kind[0] && kind[0] == kind[2] && kind[0] != kind[1] ? SETTING_COPY_TO : SETTING_TO] = xstrdup(to);
+	r->setting[copy ? SETTING_COPY_TO : SETTING_TO] = xstrdup(to);
+	json_put_string(r->content, "secrets", r->former_secrets);
+}
+
+static void set_variable(struct recovery *r, bool copy, const char *name, const char *value)
+{
+	const struct path key = path_format("%s%s", copy ? DEST_COPY_PREFIX : "", name);
+	char *secrets = stored_with_value(json_string(r->content, "secrets"), "backup", key.s, value);
+	if (secrets)
+		json_put_string(r->content, "secrets", secrets);
+	else
+		printf("  error: %s cannot be stored with these characters\n", name);
+	secret_forget(secrets);
+}
+
+/* A second destination without a login of its own uses the first one's, which is about to change. */
+static void keep_login_of_copy(struct recovery *r, const char *const *names)
+{
+	bool own = false;
+	for (int i = 0; i < 2; i++) {
+		char *value = stored_value(r->former_secrets, "backup", path_format(DEST_COPY_PREFIX "%s", names[i]).s);
+		own |= value != NULL;
+		secret_forget(value);
+	}
+	for (; !own && *names; names++) {
+		char *value = stored_value(r->former_secrets, "backup", *names);
+		set_variable(r, true, *names, value);
+		secret_forget(value);
+	}
+}
+
+/* For the destination that has just been moved. The nodes get this login, too. */
+static void ask_login(struct recovery *r)
+{
+	const bool copy = r->setting[SETTING_COPY_TO];
+	const enum destination_kind kind = kind_of(r->setting[copy ? SETTING_COPY_TO : SETTING_TO]);
+	const char *const *names = destination_login_vars(kind);
+	const char *user = *names ? console_ask("%s [as before]: ", names[0]) : "";
+	if (!*user || strcmp(user, SETUP_BACK) == 0)
+		return;
+	if (!copy && kind == kind_of(r->former.backup_copy_to))
+		keep_login_of_copy(r, names);
+	set_variable(r, copy, names[0], user);
+	const char *key = console_ask_hidden(path_format("%s: ", names[1]).s);
+	set_variable(r, copy, names[1], *key ? key : NULL);
+	if (names[2])
+		set_variable(r, copy, names[2], NULL);
 }
 
 static enum turn ask_destination(struct recovery *r)
@@ -197,12 +246,14 @@ static enum turn ask_destination(struct recovery *r)
 	for (;;) {
 		const char *typed = console_ask(
 			"\nWithout the backups, nothing is erased. Press Enter to try again, " SETUP_BACK " to change\n"
-			"the network, or type '" RECOVER_STOP
-			"'. If they are elsewhere now, type that, as in usb:backup.\n> ");
+			"the network, or type '" RECOVER_STOP "'. If they are elsewhere now, or need another login,\n"
+			"type where they are, as in usb:backup.\n> ");
 		if (strcmp(typed, SETUP_BACK) == 0 || strcasecmp(typed, RECOVER_STOP) == 0)
 			return *typed == *SETUP_BACK ? TURN_BACK : TURN_STOP;
-		if (*typed)
+		if (*typed) {
 			move_destination(r, typed);
+			ask_login(r);
+		}
 		if (load(r))
 			return TURN_NEXT;
 		move_destination(r, r->former.backup_to);
@@ -280,6 +331,11 @@ static void add_summary(struct text *text, const struct recovery *r, struct serv
 		text_add(&seen, "%s%s", i ? ", " : "the least of those seen: ", server_name(&r->servers.all[i]));
 	setup_add_labelled(text, "         ", seen.s ?: "");
 	text_free(&seen);
+	if ((size_t)r->count > r->servers.count)
+		text_add(text,
+			 "  disks     each server needs %s like these, or it will be refused. If one\n"
+			 "            differs, stop, and first choose Look on each, with this stick\n",
+			 disk_count_format(p, (char[DISK_COUNT_TEXT]){0}));
 	if (*left_out)
 		setup_add_labelled(text, "left out ", left_out);
 	if (p->encrypt && !former_key)

@@ -21,6 +21,7 @@ struct recovery {
 	struct json_object *content; /* of the envelope */
 	int64_t made;
 	struct profile former;
+	char *former_secrets; /* as the medium has them; those in content may get another login */
 	struct servers servers;
 	struct setup setup;
 	char *setting[SETTINGS];
