@@ -35,10 +35,8 @@ static char *describe(const char *root, const char *name)
 static void name_disk(struct text *lines, const char *root, const struct busy_disk *busy, double now)
 {
 	char *who = describe(root, busy->name);
-	text_add(lines,
-		 "  %s: warning: has not answered for %.0f s.\n"
-		 "  If that goes on, switch off, replace it or take it out, and start again.\n",
-		 who, now - busy->since);
+	text_add(lines, "%s%s: warning: has not answered for %.0f s", lines->length ? "\n" : "", who,
+		 now - busy->since);
 	free(who);
 }
 

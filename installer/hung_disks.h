@@ -27,7 +27,7 @@ struct hung_disks {
 	size_t count;
 };
 
-/* Looks at all disks below root, and appends a line for each that is due. now: seconds, by any clock. */
+/* Looks at all disks below root, and appends lines for those that are due, without a last newline. now: seconds. */
 void hung_disks_probe(struct hung_disks *disks, const char *root, double now, struct text *lines);
 
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/num.h"
+#include "hung_disks.h"
 #include "installer/runtime/stage.h"
 #include "ports.h"
 #include "sys/log/event_report.h"
@@ -17,6 +18,7 @@
 #define PATIENCE_NONE 60 /* no port yet */
 #define PATIENCE_LINK 15 /* no carrier yet: it is noted */
 #define LOOK_PAUSE 1
+#define DISKS_PAUSE 5
 #define LINGER 86400 /* a machine that refused may wait long until somebody comes or plugs in its cable */
 
 #define TAGGED "tagged0" /* has the address if the LAN has a tag */
@@ -116,6 +118,20 @@ static bool ready(void *unused)
 	return link.carrier == FACT_YES;
 }
 
+/* In the sender's process too, since the installer itself may be waiting for that disk. */
+static char *name_hung_disks(void)
+{
+	static struct hung_disks disks;
+	static double due;
+	struct text lines = TEXT_NULL;
+	const double now = clock_now();
+	if (now >= due) {
+		due = now + DISKS_PAUSE;
+		hung_disks_probe(&disks, "", now, &lines);
+	}
+	return lines.s;
+}
+
 void lan_report(const struct installation *it)
 {
 	const struct profile *profile = &it->area.profile;
@@ -130,6 +146,7 @@ void lan_report(const struct installation *it)
 		.cluster = profile->name,
 		.node = lan.node->name,
 		.ready = ready,
+		.delay = name_hung_disks,
 		.crash = "the installer crashed: nothing boots from these disks unless 'seal' was done",
 		.linger = LINGER,
 	};

@@ -445,8 +445,9 @@ static void watch_disks(void)
 	struct text lines = TEXT_NULL;
 	hung_disks_probe(&disks, "", clock_since_start(), &lines);
 	if (lines.s) {
-		console_say("\n%s", lines.s);
-		stage_note("%.*s", (int)lines.length - 1, lines.s);
+		console_say("\n%s\nIf that goes on, switch off, replace it or take it out, and start again.\n",
+			    lines.s);
+		stage_note("%s", lines.s);
 	}
 	text_free(&lines);
 }

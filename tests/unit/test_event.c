@@ -280,6 +280,34 @@ static void test_a_crash_is_told(void **unused)
 	waitpid(pid, NULL, 0);
 }
 
+static atomic_int *hangs;
+
+static char *delay(void)
+{
+	return atomic_exchange(hangs, 0) ? strdup("sdc hangs") : NULL;
+}
+
+/* The telling process sleeps, so the sender says why. No number is used twice. */
+static void test_a_delay_is_told(void **unused)
+{
+	uint16_t port;
+	int fd = listen_here(&port);
+	atomic_int link = LINK_UP;
+	struct event_report report = {INADDR_LOOPBACK, port, "office", "node2", link_is_up, &link, .delay = delay};
+	(void)unused;
+	hangs = mmap(NULL, sizeof *hangs, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	assert_true(event_report_to(&report));
+	event_send("restore", EVENT_PROGRESS, 47, NULL);
+	expect(fd, "\"n\":1,");
+	*hangs = 1;
+	expect(fd, "\"n\":2,\"stage\":\"restore\",\"state\":\"progress\",\"percent\":40,\"text\":\"sdc hangs\"");
+	event_send("restore", EVENT_DONE, 100, NULL);
+	expect(fd, "\"n\":3,\"stage\":\"restore\",\"state\":\"done\"");
+	event_report_end(100000);
+	close(fd);
+	wait(NULL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -292,6 +320,7 @@ int main(void)
 		cmocka_unit_test(test_queue_keeps_its_order_when_nothing_leaves),
 		cmocka_unit_test(test_events_travel),
 		cmocka_unit_test(test_a_crash_is_told),
+		cmocka_unit_test(test_a_delay_is_told),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

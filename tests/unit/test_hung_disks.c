@@ -28,7 +28,6 @@ static void says(double now, const char *expected)
 	struct text lines = TEXT_NULL;
 	hung_disks_probe(&disks, root, now, &lines);
 	char *said = text_take(&lines);
-	said[strcspn(said, "\n")] = '\0';
 	assert_string_equal(said, expected);
 	free(said);
 }
@@ -50,9 +49,9 @@ static void only_the_hung_one_is_named(void **state)
 		says(now, "");
 	}
 	play("sdb", 99, 0);
-	says(30, "  sdc (serial Z1, 1.0 GiB): warning: has not answered for 30 s.");
+	says(30, "sdc (serial Z1, 1.0 GiB): warning: has not answered for 30 s");
 	says(35, "");
-	says(150, "  sdc (serial Z1, 1.0 GiB): warning: has not answered for 150 s.");
+	says(150, "sdc (serial Z1, 1.0 GiB): warning: has not answered for 150 s");
 	play("sdc", 6, 1);
 	says(300, "");
 	free(disks.busy);

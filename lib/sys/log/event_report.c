@@ -6,10 +6,12 @@
 #include <netinet/in.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/random.h>
 #include <sys/socket.h>
@@ -126,6 +128,7 @@ bool event_queue_rests(const struct event_queue *queue)
 struct handover {
 	unsigned n; /* 0: the end, and a good one */
 	bool progress, urgent;
+	int percent;
 	double t;
 	char stage[16];
 	char line[EVENT_LINE_MAX + 1]; /* only the used part is sent */
@@ -133,8 +136,8 @@ struct handover {
 #define HANDOVER_HEAD offsetof(struct handover, line)
 
 static struct {
-	int fd; /* to the sender; -1: none */
-	unsigned n;
+	int fd;		/* to the sender; -1: none */
+	atomic_uint *n; /* of the last event; shared with the sender, which has some of its own */
 	char run[9];
 	struct event_report report;
 } teller = {.fd = -1};
@@ -151,19 +154,20 @@ struct sender {
 	double end;
 };
 
-/* The reporting process ended in the middle of a stage, so it crashed. */
-static void last_words(struct sender *sender, double now)
+/* An event of the last stage, for a reporting process that cannot speak. Logs show progress only in tens. */
+static void add_own(struct sender *sender, enum event_state state, double t, const char *text)
 {
-	struct event_origin origin = {.cluster = sender->report.cluster, .run = sender->run, .n = sender->last.n + 1};
+	struct event_origin origin = {.cluster = sender->report.cluster, .run = sender->run, .n = ++*teller.n};
 	struct event_words words = {
-		.t = sender->last.t,
+		.t = t,
 		.node = sender->report.node,
 		.stage = *sender->last.stage ? sender->last.stage : "start",
-		.state = EVENT_FAILED,
-		.text = sender->report.crash,
+		.state = state,
+		.percent = sender->last.percent / 10 * 10,
+		.text = text,
 	};
 	char *line = event_line(&words, &origin);
-	event_queue_add(&sender->queue, line, false, true, now);
+	event_queue_add(&sender->queue, line, state == EVENT_PROGRESS, true, clock_now());
 	free(line);
 }
 
@@ -179,7 +183,7 @@ static void take_handovers(struct sender *sender, double now)
 	if (got < 0 && (errno == EAGAIN || errno == EINTR))
 		return;
 	if (got <= 0 && sender->report.crash)
-		last_words(sender, now);
+		add_own(sender, EVENT_FAILED, sender->last.t, sender->report.crash); /* it has not said that it ends */
 	sender->ended = true;
 	sender->end = now;
 }
@@ -209,6 +213,10 @@ static void step(struct sender *sender)
 	poll(&wait, 1, TICK_MS);
 	if (!sender->ended)
 		take_handovers(sender, clock_now());
+	char *delay = sender->report.delay && !sender->ended ? sender->report.delay() : NULL;
+	if (delay)
+		add_own(sender, EVENT_PROGRESS, clock_since_start(), delay);
+	free(delay);
 	bool up = sender->report.ready(sender->report.context);
 	if (up && !sender->up)
 		event_queue_up(&sender->queue, clock_now());
@@ -254,8 +262,8 @@ bool event_report_start(const struct event_report *report)
 		return false;
 	int udp = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	name_run(teller.run);
-	teller.n = 0;
-	pid_t pid = udp < 0 ? -1 : child_start(CHILD_OUTLIVES);
+	teller.n = mmap(NULL, sizeof *teller.n, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	pid_t pid = udp < 0 || teller.n == MAP_FAILED ? -1 : child_start(CHILD_OUTLIVES);
 	if (pid == 0) {
 		struct sender sender = {.report = *report, .run = teller.run, .from = ends[1], .udp = udp};
 		close(ends[0]);
@@ -285,7 +293,8 @@ void event_report_tell(const struct event_words *words)
 	struct event_words named = *words;
 	if (teller.fd < 0)
 		return;
-	given.n = origin.n = ++teller.n;
+	given.n = origin.n = ++*teller.n;
+	given.percent = words->percent;
 	named.node = teller.report.node;
 	text_fit(given.stage, sizeof given.stage, "%s", words->stage);
 	char *line = event_line(&named, &origin);

@@ -20,6 +20,8 @@ struct event_report {
 	/* Can events be sent now? Called a few times a second in the sender's process, where it may take its time. */
 	bool (*ready)(void *context);
 	void *context;
+	/* Called there too, if set. A text that it returns is sent as progress of the present stage, and freed. */
+	char *(*delay)(void);
 	const char *crash; /* sent as a failure if the reporting process ends without event_report_end(); NULL: nothing
 			      is sent */
 	unsigned linger;   /* for how many seconds after the end the sender still tries to send the rest */
