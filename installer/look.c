@@ -13,6 +13,7 @@
 #include "plan/disk/steps.h"
 #include "plan/machine/facts_text.h"
 #include "plan/setup/fitness.h"
+#include "stick.h"
 #include "sys/net/probe_net.h"
 
 /* cabling: -1 if an installation would refuse the cables; said has the messages. A finished machine starts with any
@@ -51,7 +52,7 @@ static void look_facts(const struct installation *it)
 	say_text(FACTS_BEGIN "\n");
 	say_text(facts);
 	say_text(FACTS_END "\n");
-	notes_save_facts(it, facts);
+	notes_save_facts(it);
 	free(facts);
 }
 
@@ -77,6 +78,8 @@ size_t look_verdict(const struct installation *it)
 	for (size_t i = 0; i < servers.count; i++) /* by this form, a support report knows them in the verdict */
 		stage_note("seen: serial=\"%s\"", servers.all[i].machine.serial);
 	fitness_evaluate(&text, &servers, 1, it->area.sums ? &it->area.cluster : NULL);
+	if (servers.count == 1 && !it->area.sums && !medium_writable(&it->medium))
+		text_add(&text, "This medium cannot keep facts, so take a FAT stick labelled " STICK_LABEL " along.\n");
 	say_text(text.s);
 	for (const char *c = text.s; *c; c++)
 		rows += *c == '\n';

@@ -3,75 +3,26 @@
 
 #include <errno.h>
 #include <fnmatch.h>
-#include <limits.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/klog.h>
-#include <sys/mount.h>
-#include <sys/stat.h>
 #include <sys/utsname.h>
 #include <time.h>
 
 #include "base/read_file.h"
 #include "base/text.h"
 #include "installer/medium/medium.h"
-#include "installer/runtime/modules.h"
 #include "installer/runtime/stage.h"
 #include "plan/machine/facts_text.h"
 #include "plan/node/node_ini.h"
 #include "ports.h"
+#include "stick.h"
 #include "sys/host/probe_machine.h"
 #include "sys/log/support.h"
-#include "sys/os/publish.h"
-
-/* ---- a USB stick that somebody put in to carry notes away ---- */
-
-#define FOLDER "/run/ringlet/stick"
-
-/* The first disk behind a USB port, or partition of one, by name. */
-static bool find_stick(const char *label, char *device, size_t room)
-{
-	glob_t all = {0};
-	bool found = false;
-	glob("/sys/class/block/*", 0, NULL, &all);
-	for (size_t i = 0; i < all.gl_pathc && !found; i++) {
-		char real[PATH_MAX], *path = xasprintf("/dev/%s", basename(all.gl_pathv[i]));
-		found = realpath(all.gl_pathv[i], real) && strstr(real, "/usb") &&
-			medium_has_label(path, "vfat", label);
-		text_fit(device, room, "%s", basename(path));
-		free(path);
-	}
-	globfree(&all);
-	return found;
-}
-
-/*
- * Writes the text to a file in the stick's topmost folder, whole or not at all. The stick is known by the label of its
- * FAT file system alone. 0: device ("sdc1") tells which; 1: there is no such stick; -1: the report says what failed.
- */
-static int save_on_stick(const char *label, const char *name, const char *text, char *device, size_t room,
-			 struct report *report)
-{
-	if (!find_stick(label, device, room))
-		return 1;
-	if (modules_load(MEDIUM_MODULES, (const char *[]){"vfat", "nls_ascii", "nls_cp437", NULL}, report) < 0)
-		return -1;
-	char *path = xasprintf("/dev/%s", device), *file = xasprintf(FOLDER "/%s", name);
-	mkdir(FOLDER, 0700);
-	int result = mount(path, FOLDER, "vfat", MS_NOSUID | MS_NODEV | MS_NOEXEC, "iocharset=ascii") < 0
-			     ? report_error(report, path, "cannot be mounted: %s", strerror(errno))
-			     : publish(file, text, strlen(text), 0644, report);
-	if (umount(FOLDER) < 0 && result == 0)
-		result = report_error(report, path, "cannot be unmounted: %s", strerror(errno));
-	free(file);
-	free(path);
-	return result;
-}
-
-/* ---- the facts and the log ---- */
 
 #define LOG_LIMIT (16U << 20)
+#define STICK_FACTS "facts.txt"
 
 /* The caller frees its ports. The disks are the installation's. */
 static struct facts own_facts(const struct installation *it)
@@ -101,8 +52,12 @@ void notes_servers(const struct installation *it, struct servers *servers)
 	char *text = read_file(MEDIUM_FOLDER "/" FACTS_AREA, NULL, LOG_LIMIT);
 	*servers = (struct servers){0};
 	servers_parse(servers, FACTS_AREA, text ? text : "", &unread);
+	char *carried = medium_writable(&it->medium) ? NULL : stick_read(STICK_FACTS, LOG_LIMIT);
+	if (carried)
+		servers_parse(servers, STICK_FACTS, carried, &unread);
 	servers_add(servers, &own);
 	report_free(&unread);
+	free(carried);
 	free(text);
 }
 
@@ -146,26 +101,37 @@ int notes_add_server(const struct installation *it)
 static int note_on_stick(const char *name, const char *facts, char *device, size_t room)
 {
 	struct report report = REPORT_NULL;
-	int result = save_on_stick(NOTES_LABEL, name, facts, device, room, &report);
+	int result = stick_write(name, facts, device, room, &report);
 	keep(&report);
 	report_free(&report);
 	return result;
 }
 
-void notes_save_facts(const struct installation *it, const char *facts)
+char *notes_all_facts(const struct installation *it)
+{
+	struct servers servers;
+	notes_servers(it, &servers);
+	char *text = servers_format(&servers, LOG_LIMIT, &(size_t){0});
+	notes_servers_free(&servers);
+	return text;
+}
+
+void notes_save_facts(const struct installation *it)
 {
 	char device[40];
 	const char *node = it->area.node ? installation_node(it)->name : "";
-	char *name = *node ? xasprintf("%s.facts", node) : xstrdup("facts.txt");
+	char *name = *node ? xasprintf("%s.facts", node) : xstrdup(STICK_FACTS);
+	char *facts = *node ? notes_facts(it) : notes_all_facts(it);
 	if (notes_add_server(it) == 0)
 		say("The facts are on the medium (%s): " FACTS_AREA, it->medium.device);
 	else if (note_on_stick(name, facts, device, sizeof device) == 0)
 		say("The facts are on the USB stick %s: %s", device, name);
 	else
 		say("The facts are only on this screen: copy them from the log of the serial line, or put in a USB "
-		    "stick with a FAT file system labelled " NOTES_LABEL " and look again.");
+		    "stick with a FAT file system labelled " STICK_LABEL " and look again.");
 	say("On your own computer, run: ringlet %s %s%s--facts PATH", it->area.sums ? "plan PROFILE" : "init", node,
 	    *node ? " " : "");
+	free(facts);
 	free(name);
 }
 
@@ -203,7 +169,7 @@ static void save_support(const struct installation *it, const char *log)
 	else if (note_on_stick("support.txt", text, device, sizeof device) == 0)
 		say("To ask for help, read and send support.txt from the USB stick %s.", device);
 	else
-		say("To get a support report, put in a FAT USB stick labelled " NOTES_LABEL ", and start again.");
+		say("To get a support report, put in a FAT USB stick labelled " STICK_LABEL ", and start again.");
 	free(text);
 	free(warnings);
 	free(facts);

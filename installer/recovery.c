@@ -39,12 +39,9 @@ static void load_drivers(void)
 
 static int write_facts(struct installation *it)
 {
-	struct servers servers;
-	notes_servers(it, &servers);
-	char *text = servers_format(&servers, LIMIT, &(size_t){0});
+	char *text = notes_all_facts(it);
 	const int result = publish_with_folders(FACTS, text, strlen(text), 0600, &it->report);
 	free(text);
-	notes_servers_free(&servers);
 	return result;
 }
 

@@ -49,10 +49,10 @@ $(B)/stall: tests/net/stall.c
 	$(CC) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) -MMD -MP -o $@ $<
 
 # What of the installer can be tried on plain files.
-TRIED := array cabling_gate countdown hung_disks keys ports recovery_date relay target $(addprefix image/,buffers copy_tree restore restore_writer) \
+TRIED := array cabling_gate countdown hung_disks keys notes ports recovery_date relay target $(addprefix image/,buffers copy_tree restore restore_writer) \
 	$(addprefix medium/,medium medium_verify plan_area ventoy) $(addprefix runtime/,cmdline command console modules stage)
 INSTALLER_UNITS := test_cabling_gate test_cabling_wait test_console test_countdown test_medium_note test_medium_verify \
-	test_plan_area test_ports test_recovery_date test_relay test_restore test_target test_hung_disks test_ventoy
+	test_notes test_plan_area test_ports test_recovery_date test_relay test_restore test_target test_hung_disks test_ventoy
 DISK_UNITS := test_discard test_esp test_fat test_partition test_probe_disk
 
 $(B)/libinstaller.a: $(TRIED:%=$(B)/installer/%.o)

@@ -244,7 +244,7 @@ bool fitness_evaluate(struct text *text, const struct servers *servers, size_t s
 		compare_boards(&together, servers, &choice);
 	} else if (!cluster) {
 		report_add(&together, NOTE, "servers",
-			   "only this one: before you erase it, start the others from the same stick, and choose Look");
+			   "only this one: before you erase it, take the stick to the others, and choose Look");
 	}
 	const bool fit = !each->errors && !together.errors;
 	for (size_t i = 0; i < servers->count; i++) {
