@@ -42,7 +42,7 @@ cat >bin/systemctl <<-'END'
 END
 printf '#!/bin/sh\necho "ringctl $*" >>log\n' >bin/ringctl
 chmod +x bin/*
-export UNITS=$node/units PATH=$tmp/bin:$PATH
+export UNITS=$node/units/hardware PATH=$tmp/bin:$PATH
 
 drive() {
 	/lib/nut/dummy-ups -a ups -u root -F >>driver.log 2>&1 &
