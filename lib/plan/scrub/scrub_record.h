@@ -93,6 +93,8 @@ void scrub_record_strike(struct scrub_record *record, const struct scrub_disk *d
 /* ---- scrub_report.c: for people. Texts are to be freed ---- */
 
 size_t scrub_count(const struct scrub_record *record, bool decided); /* of the listed differences */
+/* True if each block that differs is listed, and a guest may have caused it. The findings are only notes then. */
+bool scrub_is_harmless(const struct scrub_record *record);
 /* "4 copies of 1.2 TiB were compared on 2027-01-10, and agree", "its copies have never been compared". */
 char *scrub_summary(const struct scrub_record *record);
 /* The same as the object "scrub" of docs/reference/formats.md; with all, it has the differences too. */

@@ -20,6 +20,14 @@ size_t scrub_count(const struct scrub_record *r, bool decided)
 	return count;
 }
 
+bool scrub_is_harmless(const struct scrub_record *r)
+{
+	for (size_t i = 0; i < r->differences; i++)
+		if (!r->difference[i].excused)
+			return false;
+	return !r->last.unlisted;
+}
+
 static uint64_t differing(const struct scrub_record *r)
 {
 	return r->differences + (r->current.unlisted > r->last.unlisted ? r->current.unlisted : r->last.unlisted);

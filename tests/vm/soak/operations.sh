@@ -57,7 +57,7 @@ after_snapshot() {
 operation hot-add 2
 do_hot_add() { carry_out "$1" ringctl guest set "guest${1#node}" --disk 2=16M; }
 
-# It also fails while a spoiled block differs.
+# It may also fail while a spoiled block differs.
 operation scrub 30
 do_scrub() { carry_out "$1" ringctl scrub "r${1#node}" --compare; }
 

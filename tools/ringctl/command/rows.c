@@ -254,7 +254,8 @@ static const struct row rows[] = {
 	.more = "It first reads this node's replica, and rewrites each unreadable block from the other node. If "
 	"neither can read a block, it gets zeros and its guest is named; --due only reports it. Then it compares what "
 	"each disk of both nodes has, and names disk, guest and file where they differ. Both replicas must be up to "
-	"date. Guests keep running. Exit status 1: it did not finish, or blocks are lost or differ.",
+	"date. Guests keep running. Exit status 1: it did not finish, blocks are lost, or they differ in a way that "
+	"no guest can have caused.",
 	OPTIONS({"compare", .help = "only compare the copies"},
 	{"listed", .help = "only compare the blocks that are known to differ, as happens once a day"},
 	{"status", .read_only = true, .help = "only show the last result, and each block that differs"},

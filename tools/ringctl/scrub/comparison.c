@@ -200,7 +200,7 @@ int comparison_run(const struct self *self, int minor, enum comparison_mode mode
 	char *why = report_first_error(&c->pair.report);
 	if (!done)
 		printf("%s was not compared to its end: %s\n", c->pair.volume->name, *stop ? "interrupted" : why);
-	const bool fine = c->pair.too_old || (done && !c->record.differences && !c->record.last.unlisted);
+	const bool fine = c->pair.too_old || (done && scrub_is_harmless(&c->record));
 	free(why);
 	lock_release(lock);
 	lock_release(asked);
