@@ -18,7 +18,6 @@ with_guest() { # the arguments of volume()
 small() { with_guest ext4 24M && array node1 near 4 && array node3 near 4 && compares 0; }
 compares() { ends "$1" on node1 scrub r1 --compare; } # STATUS
 places() { grep -abo "block $2;" "$1"/dev/sd?4 | cut -d : -f 1,2; } # NODE BLOCK: FILE:BYTE of each copy
-byte_of() { grep -abo "block $1;" image | cut -d : -f 1; } # BLOCK: in the volume
 overwrite() { printf %s "${2-wrong}" | dd of="${1%:*}" bs=1 seek=$((${1#*:} + 100)) conv=notrunc status=none; } # FILE:BYTE [TEXT]
 spoil() { overwrite "$(places "$1" "$2" | sed -n "$3p")" "${4-wrong}"; } # NODE BLOCK 1|2 [TEXT]
 lists() { # LINE...: "BLOCK DECIDED EXCUSED NODE DISK" for each difference, on both nodes
@@ -32,14 +31,7 @@ finds() { # NODE CODE:URGENCY...
 	equals "$(on "$1" status --json | jq -r '.findings[] | select(.code | test("^blocks-|wrong-data")) | "\(.code):\(.urgency)"' |
 		sort | xargs)" "${*:2}"
 }
-# The process that the handler leaves behind inherits the lock.
-resync() { # SOURCE KIB [COMMAND...]: it runs between the handler and the resync
-	drbd_is WFBitMapS "$2"
-	DRBD_RESOURCE=r1 succeeds flock handler "$ringctl" monitor rescue --root "$tmp/$1"
-	"${@:3}"
-	drbd_is Connected
-	flock handler true
-}
+resync() { drbd_is WFBitMapS "$2" && DRBD_RESOURCE=r1 on "$1" monitor rescue && drbd_is Connected; } # SOURCE KIB
 members() { cat node?/dev/sd?4 | cksum; }
 
 test_each_layout() {
@@ -141,99 +133,15 @@ test_small_resync() {
 	cp node3/etc/ringlet/profile.conf profile && echo '[' >>node3/etc/ringlet/profile.conf
 	drbd_is WFBitMapS 0 && DRBD_RESOURCE=r1 ends 3 on node3 monitor rescue && drbd_is Connected
 	cp profile node3/etc/ringlet/profile.conf
-	spoil node3 9 1
+	for place in $(places node3 '\(9\|[1-6][0-9]\|7[0-4]\)' | grep 'sd[ac]4'); do overwrite "$place"; done
 	compares 1
-	says 'at byte 36864; no vote can tell'
+	matches 'at byte 36864; the one on disk [13] of node3 is probably wrong'
+	on node3 status --json >said || true
+	matches 'no vote can tell which is right; the wrong data are probably on disk [13] of node3'
 	finds node3 blocks-undecided:warning
-}
-
-# A disk of 28 MiB. ${at[K]} is the byte of the volume that has its block 1024 K, so each is in another extent of DRBD.
-with_metadata() {
-	with_guest ext4 64M
-	perl -e 'print pack "A4096", "block $_;" for 1536 .. 7167' >>$disk
-	take_image
-	mapfile -t at < <(for k in {0..6}; do byte_of $((1024 * k)); done)
-	for node in node1 node3; do with_bitmap $node && array $node near 4 $node.raw && log_is $node 0 - -; done
-	compares 0
-}
-votes() { # K...: a copy of each of these blocks is wrong on node1. Prints whether it is outvoted
-	local k
-	for k; do spoil node1 $((1024 * k)) 1; done
-	compares 0
-	on node1 scrub r1 --json | jq -r '.volumes[0].differences | sort_by(.in_file)[].decided' | xargs
-}
-
-# Block 0 is in the source's bitmap, but only on one of its disks. Block 1 is in the target's, as after a crash. The logs have blocks
-# 2 and 3, a guest writes block 4 at the last moment, and a second resync copies block 5.
-test_what_a_resync_copies() {
-	with_metadata
-	cp node1/dev/sd[ac]4 .
-	with_bitmap node1 "${at[0]}" && array node1 near 4 node1.raw
-	cp sd[ac]4 node1/dev
-	with_bitmap node3 "${at[1]}" && array node3 near 4 node3.raw
-	log_is node1 1 "${at[2]}" - && log_is node3 1 - "${at[3]}"
-	on_ssh '[ -e booted ] || { echo >>tries; [ "$(wc -l <tries)" -lt 4 ] || touch booted; no_route node3; }'
-	resync node1 16 log_is node1 2 "${at[4]}" -
-	with_bitmap node1 "${at[5]}" && array node1 near 4 node1.raw
-	with_bitmap node3 && array node3 near 4 node3.raw
-	log_is node1 0 - - && log_is node3 0 - -
-	resync node1 4
-	equals "$(votes {0..6})" 'false false false false false false true'
-}
-
-# Each resync but the first and the last has a reason for doubt. One of them is enough for the whole volume.
-test_resyncs_without_proof() {
-	with_metadata
-	recorded() { # true|false SOURCE KIB [COMMAND...]
-		rm -f node?/var/lib/ringlet/scrub/r1.resync-*
-		resync "${@:2}"
-		equals "$(compgen -G 'node?/var/lib/ringlet/scrub/r1.resync-*' >/dev/null && echo true || echo false)" "$1" "a record"
-		log_is node1 0 - - && on_ssh ''
-	}
-	recorded true node1 0
-	recorded false node1 4
-	recorded false node3 0 # its target is primary
-	recorded false node1 0 log_is node1 2 "${at[1]}" -
-	log_is node1 0 - - -
-	recorded false node1 0
-	rm -r node1/sys/kernel
-	recorded false node1 0
-	on_ssh 'case $line in *copies*) exit 2 ;; esac'
-	recorded false node1 0
-	for member in sdb4 sdd4; do line node3/sys/block/md1/md/dev-$member/bad_blocks '0 999999'; done
-	recorded false node1 0
 	array node3 near 4
-	recorded false node1 0 # it has no metadata
-	array node3 near 4 node3.raw
-	line node1/etc/drbd.d/global_common.conf changed
-	recorded false node1 0
 	succeeds on node1 scrub r1 --listed
-	recorded true node1 0
-	equals "$(votes 0)" false
-	equals "$(votes 1)" 'false true' "after a whole pass"
-}
-
-# Guests may be frozen until the handler returns. The other node's answer waits for that.
-test_connection_breaks_in_the_handler() {
-	with_metadata
-	on_ssh 'case $line in *"copies marks"*) sed -i s/WFBitMapS/NetworkFailure/ node1/proc/drbd; until [ -e over ]; do sleep 0.1; done ;; esac'
-	SECONDS=0
-	resync node1 0 touch over
-	((SECONDS < 60)) || fail "the handler has waited for its time limit"
-	equals "$(votes 0)" false
-}
-
-# The mark is beyond the first read of the bitmap.
-test_large_bitmap() {
-	with_metadata
-	rm image && truncate -s 200G image
-	line node1/sys/block/drbd0/size $((200 << 21))
-	with_bitmap node1 && array node1 raid5 3 node1.raw
-	with_bitmap node3 $((150 << 30)) && array node3 raid5 3 node3.raw
-	resync node1 4
-	jq -nc --argjson at $((150 << 30)) '{blocks: [$at - 4096, $at, $at + 4194304]}' >request
-	on node1 copies state r1 <request >said
-	json_is .sent '[0,1,0]'
+	finds node3 disk-wrong-data:warning
 }
 
 test_lost_history() {
@@ -330,15 +238,13 @@ test_never_written() {
 
 # cryptsetup itself encrypts the members, each node's with another key.
 test_encrypted() {
-	local sector node block
+	local sector node
 	with_guest ext4 24M
 	for sector in 512 4096; do
 		for node in node1 node3; do
 			captured_plan $node ${node#node} "$cluster_id" "$(printf '[disks]\nencrypt = tpm\nsector-size = %s' $sector)"
 			printf sesame >$node/etc/ringlet/disk.key
-			with_bitmap $node "$(byte_of 1500)" && log_is $node 0 - -
-			cp $node.raw data && rm -f header
-			mkdir -p $node/dev/mapper && cp data $node/dev/mapper/ringlet-own && cp data $node/dev/mapper/ringlet-copy
+			cp image data && rm -f header
 			cryptsetup reencrypt --encrypt --batch-mode --header header --type luks2 --cipher aes-xts-plain64 --key-size 512 \
 				--pbkdf pbkdf2 --pbkdf-force-iterations 1000 --sector-size $sector --key-file $node/etc/ringlet/disk.key data
 			truncate -s 16M header && cat header data >$node.raw
@@ -346,10 +252,9 @@ test_encrypted() {
 		done
 		compares 0
 		says ', and agree'
-		resync node1 8
-		for block in 9 1500; do overwrite "node1/dev/sda4:$((17 * 1048576 + $(byte_of $block)))"; done
+		overwrite "node1/dev/sda4:$((17 * 1048576 + $(grep -abo 'block 9;' image | cut -d : -f 1)))"
 		compares 1
-		lists '9 true false node1 1' '1500 false false node1 1'
+		lists '9 true false node1 1'
 	done
 }
 

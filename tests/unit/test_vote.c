@@ -5,7 +5,6 @@
 
 #include "unit.h"
 #include "base/text.h"
-#include "plan/scrub/copied.h"
 #include "plan/scrub/geometry.h"
 #include "plan/scrub/scrub_record.h"
 
@@ -56,12 +55,11 @@ static struct copies copies_from(const char *letters)
 	return all;
 }
 
-/* A guest's disk, in use at home since the last pass, and not resynchronised since. */
+/* A guest's disk, in use at home since the last pass, and never resynchronised. */
 static const struct vote_facts usual = {
 	.owner = OWNER_GUEST,
-	.baseline = {NOON, {{1, 7, 5}, {2, 7, 3}}},
+	.baseline = {NOON, 100 * GIB, {{1, 7, 5}, {2, 7, 3}}},
 	.history = {{1, 7, 6}, {2, 7, 3}},
-	.sent = {7, 0},
 };
 
 static struct vote vote_on(struct vote_facts facts, const char *letters)
@@ -90,10 +88,14 @@ static void a_source_keeps_its_vote(void **state)
 {
 	struct vote_facts f = usual;
 	(void)state;
-	f.history[0].resyncs++;
-	assert_int_equal(vote_on(f, "ab|aa").result, VOTE_OUTVOTED);
-	f.sent[0]++;
+	f.history[0].resynced += 4096;
 	assert_int_equal(vote_on(f, "ab|aa").result, VOTE_UNDECIDED);
+	assert_true(vote_on(f, "ab|aa").likely && !vote_on(f, "aa|bb").likely);
+	f.was_undecided = true; /* after a large one, before the baseline */
+	assert_false(vote_on(f, "ab|aa").likely);
+	f.was_undecided = false;
+	f.history[0].resynced += GIB;
+	assert_false(vote_on(f, "ab|aa").likely);
 	assert_int_equal(vote_on(f, "aa|ab").result, VOTE_OUTVOTED);
 	for (int replica = 0; replica < 2; replica++) {
 		f = usual;
@@ -119,7 +121,7 @@ static void the_only_good_copy_never_loses(void **state)
 			const unsigned step = rest % 9, disk = step % 4;
 			if (step < 4) {
 				disks[place[disk ^ 2]] = disks[place[disk ^ 3]] = disks[place[disk]];
-				f.sent[disk / 2] = ++f.history[disk / 2].resyncs;
+				f.history[disk / 2].resynced += 4096;
 			} else if (step < 8) {
 				disks[place[disk]] = disks[place[disk ^ 1]];
 			} else {
@@ -134,65 +136,6 @@ static void the_only_good_copy_never_loses(void **state)
 		}
 	}
 	assert_true(decided > 0 && saved > 0);
-}
-
-#define LOG_HEAD                                                                                                       \
-	"v: 0\n\n\tact_log: used:1/2 hits:52 misses:4 starving:0 locked:0 changed:9\n\tnn: lc_number (new nr) refcnt " \
-	"\n "
-
-static void the_log_is_read_only_at_rest(void **state)
-{
-	static struct activity_log log;
-	(void)state;
-	assert_true(activity_log_parse(&log, LOG_HEAD
-				       "\t    0: 4194303 -\"-           1 \n\t    1:     -1 -\"-           0 \n"));
-	assert_true(log.changes == 9 && log.slots == 2 && log.extent[0] == 4194303 && log.extent[1] == -1);
-	assert_false(activity_log_parse(&log, LOG_HEAD
-					"\t    0:     17 -\"-           0 \n\t    1:     -1        5      1 \n"));
-	assert_false(activity_log_parse(&log, LOG_HEAD "\t    0:     17 -\"-           0 \n"));
-	assert_false(activity_log_parse(&log, "v: 0\n\n"));
-}
-
-/*
- * A log of two slots over eight extents, as DRBD keeps it. Guests write twice before each of: the first look at the log, the
- * reading of the bitmap, and the second look.
- */
-static void no_write_escapes_the_record(void **state)
-{
-	static struct copied_facts f;
-	static struct activity_log log;
-	unsigned proven = 0, refused = 0;
-	(void)state;
-	for (unsigned story = 0; story < 5 * 5 * 5 * 5 * 5 * 5; story++) {
-		uint8_t written = 0, stored = 0, bits[2] = {0};
-		int oldest = 0;
-		log.changes = 0, log.slots = 2, log.extent[0] = log.extent[1] = -1;
-		for (unsigned rest = story, turn = 0; turn < 6; turn++, rest /= 5) {
-			const int extent = (int)(rest % 5);
-			if (log.extent[0] != extent && log.extent[1] != extent) {
-				stored = written;
-				log.extent[oldest] = extent;
-				log.changes++;
-			}
-			oldest = log.extent[0] == extent;
-			written |= (uint8_t)(1 << extent);
-			if (turn == 1)
-				f.before = log;
-			if (turn == 3)
-				bits[0] = stored;
-		}
-		f.after = log;
-		f.marked[0] = (struct extent_set){&bits[0], 1};
-		f.marked[1] = (struct extent_set){&bits[1], 1};
-		if (copied_decide(&f)) {
-			refused++;
-			continue;
-		}
-		proven++;
-		assert_int_equal(bits[0], written);
-		assert_true(!extents_have(f.marked, 8 * EXTENT_BYTES - 1) && extents_have(f.marked, 8 * EXTENT_BYTES));
-	}
-	assert_true(proven > 0 && refused > 0);
 }
 
 static void a_guest_is_an_excuse(void **state)
@@ -250,7 +193,7 @@ static void the_record_is_kept_whole(void **state)
 	scrub_record_read(&again, one);
 	struct json_object *two = scrub_record_json(&again);
 	assert_true(json_object_equal(one, two));
-	assert_true(again.strikes == 1 && again.strike->blocks == 2 && again.last.done.compared == GIB);
+	assert_true(again.strikes == 1 && again.strike->blocks == 2 && again.baseline.written == GIB);
 	assert_true(!scrub_is_due(&again, NOON + SCRUB_PERIOD - 1) && scrub_is_due(&again, NOON + SCRUB_PERIOD));
 
 	again.current = (struct scrub_pass){.begun = NOON + STRIKE_EXPIRY, .unsure = true};
@@ -290,8 +233,6 @@ int main(void)
 		cmocka_unit_test(only_three_against_one_decides),
 		cmocka_unit_test(a_source_keeps_its_vote),
 		cmocka_unit_test(the_only_good_copy_never_loses),
-		cmocka_unit_test(the_log_is_read_only_at_rest),
-		cmocka_unit_test(no_write_escapes_the_record),
 		cmocka_unit_test(a_guest_is_an_excuse),
 		cmocka_unit_test(a_person_chooses),
 		cmocka_unit_test(the_record_is_kept_whole),

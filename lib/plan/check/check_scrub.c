@@ -40,7 +40,7 @@ static void check_differences(struct evaluation *e, const struct scrub_record *r
 	for (const struct difference *d = r->difference; d < r->difference + r->differences; d++)
 		if (d->decided == decided) {
 			add_once(&files, difference_where(d, volume));
-			if (decided)
+			if (decided || (d->likely && !d->excused))
 				add_once(&disks, scrub_disk_name(&d->disk));
 			excused = excused && d->excused;
 		}
@@ -50,7 +50,9 @@ static void check_differences(struct evaluation *e, const struct scrub_record *r
 		text_add(&text, ", and the others outvote ");
 		add_names(&text, &disks);
 	} else {
-		text_add(&text, ", and no vote can tell which is right");
+		text_add(&text, ", and no vote can tell which is right%s",
+			 disks.count ? "; the wrong data are probably on " : "");
+		add_names(&text, &disks);
 	}
 	struct finding *f = found(e, decided ? CHECK_BLOCKS_OUTVOTED : CHECK_BLOCKS_UNDECIDED, volume, "%s%s", text.s,
 				  excused ? " (a guest that swaps can cause that, without harm)" : "");

@@ -84,8 +84,6 @@ struct drbd_metadata {
 	/* UUIDs of its data, of those that the other replica was last known to have, and of earlier ones; or 0 */
 	uint64_t current, bitmap, history[2];
 	bool consistent, up_to_date;
-	bool unlogged;	    /* the activity log is switched off */
-	uint64_t bitmap_at; /* the byte of the device at which the bitmap of changed blocks begins */
 };
 
 enum drbd_kinship { KIN_SAME, KIN_AHEAD, KIN_BEHIND, KIN_SPLIT, KIN_UNRELATED };

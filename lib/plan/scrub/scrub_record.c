@@ -20,13 +20,13 @@ static void put_count(struct json_object *o, const char *key, uint64_t count)
 
 struct replica_history replica_history_read(struct json_object *o)
 {
-	return (struct replica_history){count_of(o, "id"), count_of(o, "resyncs"), count_of(o, "uses")};
+	return (struct replica_history){count_of(o, "id"), count_of(o, "resynced"), count_of(o, "uses")};
 }
 
 void replica_history_put(struct json_object *o, const struct replica_history *history)
 {
 	put_count(o, "id", history->id);
-	put_count(o, "resyncs", history->resyncs);
+	put_count(o, "resynced", history->resynced);
 	put_count(o, "uses", history->uses);
 }
 
@@ -96,13 +96,14 @@ void scrub_record_read(struct scrub_record *r, struct json_object *o)
 		.since = json_int(o, "since"),
 		.last = read_pass(json_member(o, "last", json_type_object)),
 		.current = read_pass(json_member(o, "current", json_type_object)),
-		.baseline = {.time = json_int(baseline, "time")},
+		.baseline = {.time = json_int(baseline, "time"), .written = count_of(baseline, "written")},
 	};
 	read_histories(r->baseline.history, baseline);
 	for (size_t i = 0; (item = json_item(o, "differences", i)); i++)
 		*ARRAY_APPEND(r->difference, r->differences) = (struct difference){
 			.offset = count_of(item, "offset"),
 			.decided = json_true(item, "decided"),
+			.likely = json_true(item, "likely"),
 			.excused = json_true(item, "excused"),
 			.disk = read_disk(item),
 			.path = xstrdup(json_string(item, "path")),
@@ -117,6 +118,7 @@ void difference_put(struct json_object *o, const struct difference *d)
 {
 	put_count(o, "offset", d->offset);
 	json_put_bool(o, "decided", d->decided);
+	json_put_bool(o, "likely", d->likely);
 	json_put_bool(o, "excused", d->excused);
 	put_disk(o, &d->disk);
 	json_put_text(o, "path", d->path);
@@ -133,6 +135,7 @@ struct json_object *scrub_record_json(const struct scrub_record *r)
 	struct json_object *baseline = json_put_object(o, "baseline"), *differences = json_put_array(o, "differences"),
 			   *strikes = json_put_array(o, "strikes");
 	json_put_number(baseline, "time", r->baseline.time);
+	put_count(baseline, "written", r->baseline.written);
 	put_histories(baseline, r->baseline.history);
 	for (size_t i = 0; i < r->differences; i++)
 		difference_put(json_add_object(differences), &r->difference[i]);
@@ -169,7 +172,8 @@ void scrub_record_finish(struct scrub_record *r, int64_t now)
 	r->last.ended = now;
 	r->current = (struct scrub_pass){0};
 	if (!r->last.unsure && !r->last.done.unread)
-		r->baseline = (struct baseline){r->last.begun, {r->last.history[0], r->last.history[1]}};
+		r->baseline = (struct baseline){
+			r->last.begun, r->last.done.compared, {r->last.history[0], r->last.history[1]}};
 	for (size_t i = 0; i < r->strikes; i++)
 		if (now - r->strike[i].time < STRIKE_EXPIRY)
 			r->strike[kept++] = r->strike[i];

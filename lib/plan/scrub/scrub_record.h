@@ -42,13 +42,13 @@ struct scrub_disk {
 /* A block whose copies differ. */
 struct difference {
 	uint64_t offset;
-	bool decided, excused;	/* see struct vote */
-	struct scrub_disk disk; /* with the odd copy */
-	char *path;		/* one of the files that have it, below the volume: "/guests/web/disk1.raw"; "": none */
+	bool decided, likely, excused; /* see struct vote */
+	struct scrub_disk disk;	       /* with the odd copy */
+	char *path; /* one of the files that have it, below the volume: "/guests/web/disk1.raw"; "": none */
 	uint64_t in_file;
 };
 
-/* In one pass, a disk has had so many copies that are outvoted without an excuse. */
+/* In one pass, a disk has had so many copies that are wrong, or probably so, without an excuse. */
 struct strike {
 	struct scrub_disk disk;
 	int64_t time; /* when that pass began */

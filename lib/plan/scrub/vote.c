@@ -3,6 +3,8 @@
 
 #define MAJORITY 3
 
+#define SMALL_SHARE 100 /* resyncs of up to this part of the written data have hardly met a given block */
+
 static bool differ(const struct copy *a, const struct copy *b)
 {
 	return a->readable && b->readable && !fingerprint_equal(a->print, b->print);
@@ -78,10 +80,11 @@ static bool is_known(const struct vote_facts *f, int replica)
 	return f->baseline.time && f->history[replica].id && f->history[replica].id == f->baseline.history[replica].id;
 }
 
-/* Since the baseline. A node that has lost its history may have fetched anything from the other one. */
-static bool may_have_sent(const struct vote_facts *f, int replica)
+/* Bytes since the baseline. A node that has lost its history may have fetched anything from the other one. */
+static uint64_t sent_by(const struct vote_facts *f, int replica)
 {
-	return !is_known(f, 0) || !is_known(f, 1) || f->sent[replica] > f->baseline.history[replica].resyncs;
+	return is_known(f, 0) && is_known(f, 1) ? f->history[replica].resynced - f->baseline.history[replica].resynced
+						: UINT64_MAX;
 }
 
 static bool guest_can_split(const struct vote_facts *f, int replica)
@@ -102,7 +105,9 @@ struct vote vote_decide(const struct vote_facts *f)
 			vote.split = true;
 			vote.excused = vote.excused && (f->was_excused || guest_can_split(f, replica));
 		}
-	const bool loses = vote.odd >= 0 && !f->was_undecided && !may_have_sent(f, f->copies->copy[vote.odd].replica);
-	vote.result = loses ? VOTE_OUTVOTED : VOTE_UNDECIDED;
+	const uint64_t sent = vote.odd >= 0 ? sent_by(f, f->copies->copy[vote.odd].replica) : UINT64_MAX;
+	vote.result = sent || f->was_undecided ? VOTE_UNDECIDED : VOTE_OUTVOTED;
+	vote.likely = vote.result == VOTE_UNDECIDED && sent <= f->baseline.written / SMALL_SHARE &&
+		      (!f->was_undecided || f->was_likely);
 	return vote;
 }

@@ -7,9 +7,9 @@
  *
  * One copy loses if at least three others agree. But copies are not always independent. A resync reads one disk of its
  * source, and writes that to all disks of the other node; if that disk was wrong, the only good copy is alone against
- * three. So a copy does not lose if its node may have sent that block in a resync (copied.h) since the copies last
- * agreed. A disk's rebuild needs no such rule: it can only make one wrong copy into two, and two against two is
- * undecided.
+ * three. DRBD does not tell which blocks it has copied. So a copy does not lose if its node has been the source of any
+ * resync, however small, since the copies last agreed. A disk's rebuild needs no such rule: it can only make one wrong
+ * copy into two, and two against two is undecided.
  *
  * Copies also differ without a fault. The primary's disks and its network card each fetch a guest's page by themselves,
  * and the guest may change it in between, as when it swaps. Below LUKS, and on the secondary, all disks get the same.
@@ -38,14 +38,15 @@ struct copies {
 
 /* What a node has done with its replica of a volume. */
 struct replica_history {
-	uint64_t id;	  /* random; a new one means that the earlier history is lost. 0: there is none */
-	uint64_t resyncs; /* that it has been the source of; also the number of the last one */
-	uint64_t uses;	  /* grows before each mount there, and after the beginning of each pass that it leads */
+	uint64_t id;	   /* random; a new one means that the earlier history is lost. 0: there is none */
+	uint64_t resynced; /* bytes that it has sent in resyncs; it grows with each one */
+	uint64_t uses;	   /* grows before each mount there, and after the beginning of each pass that it leads */
 };
 
 /* The last time at which all copies were known to agree, but for the differences that are listed. */
 struct baseline {
-	int64_t time; /* 0: never */
+	int64_t time;	  /* 0: never */
+	uint64_t written; /* bytes of the volume */
 	struct replica_history history[2];
 };
 
@@ -62,9 +63,8 @@ struct vote_facts {
 	int primary; /* the replica that is in use now */
 	struct baseline baseline;
 	struct replica_history history[2]; /* today's, by replica */
-	uint64_t sent[2]; /* likewise: the number of its last resync that may have copied this block, or 0 */
 	/* by the last vote on this block, if its copies have differed ever since */
-	bool was_undecided, was_excused;
+	bool was_undecided, was_likely, was_excused;
 };
 
 enum vote_result {
@@ -77,6 +77,7 @@ enum vote_result {
 struct vote {
 	enum vote_result result;
 	int odd;      /* the index of the one copy that stands against three or more, also if it has not lost; or -1 */
+	bool likely;  /* it has not lost, but resyncs have copied so little that it is probably the wrong one */
 	bool split;   /* some node's own copies differ */
 	bool excused; /* a guest may have caused the difference, so no disk is to blame */
 };

@@ -222,16 +222,15 @@ bool probe_mounted(const char *root, const char *volume, int minor)
 }
 
 /*
- * The last whole 4 KiB, big endian: the volume's sectors, four UUIDs, 16 other bytes, flags, magic, 12 other bytes,
- * and the sectors from here to the bitmap. The lowest bit of a UUID only tells whether the replica was primary. DRBD
- * writes past the page cache.
+ * The last whole 4 KiB, big endian: the volume's sectors, four UUIDs, 16 other bytes, flags, magic. The lowest bit of a
+ * UUID only tells whether the replica was primary. DRBD writes past the page cache.
  */
 int64_t probe_drbd_metadata(const char *device, struct drbd_metadata *metadata)
 {
-	enum { CONSISTENT = 1, UP_TO_DATE = 0x10, UNLOGGED = 0x100, MAGIC = 0x8374026b, MAGIC_IN_USE = 0x8374026c };
+	enum { CONSISTENT = 1, UP_TO_DATE = 0x10, MAGIC = 0x8374026b, MAGIC_IN_USE = 0x8374026c };
 	struct {
 		uint64_t sectors, uuid[4], other[2];
-		uint32_t flags, magic, layout[3], to_bitmap;
+		uint32_t flags, magic;
 	} block;
 	uint64_t uuid[4];
 	const int fd = open(device, O_RDONLY | O_CLOEXEC);
@@ -244,14 +243,11 @@ int64_t probe_drbd_metadata(const char *device, struct drbd_metadata *metadata)
 		return read ? size : -1;
 	for (int i = 0; i < 4; i++)
 		uuid[i] = be64toh(block.uuid[i]) & ~UINT64_C(1);
-	const off_t bitmap_at = size / 4096 * 4096 - 4096 + 512 * (off_t)(int32_t)be32toh(block.to_bitmap);
 	*metadata = (struct drbd_metadata){.size = 512 * be64toh(block.sectors),
 					   .current = uuid[0],
 					   .bitmap = uuid[1],
 					   .history = {uuid[2], uuid[3]},
 					   .consistent = be32toh(block.flags) & CONSISTENT,
-					   .up_to_date = be32toh(block.flags) & UP_TO_DATE,
-					   .unlogged = be32toh(block.flags) & UNLOGGED,
-					   .bitmap_at = (uint64_t)bitmap_at};
+					   .up_to_date = be32toh(block.flags) & UP_TO_DATE};
 	return size;
 }

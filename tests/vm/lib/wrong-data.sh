@@ -6,7 +6,6 @@ replica_node=$(standby_of node1)
 luks_header=0 # blocks
 marked=/srv/r1/guests/guest1/marked.raw
 marked_blocks='10 150 300 450 600 750 900' # each is in another chunk
-distant_block=3000                         # its extent of DRBD, 4 MiB, has none of those, and nothing of another file
 
 array_on() { if [ "$1" = node1 ]; then echo own; else echo copy; fi; } # NODE
 
@@ -30,13 +29,13 @@ search_members() { # NODE
 			}
 		}
 	END
-	with_array "$1" "$array" "perl /run/search /dev/md/$array $((luks_header + marked_start)) $marked_blocks $distant_block" | sort >"$dir/$1.places"
-	equals "$(wc -l <"$dir/$1.places")" $((2 * $(wc -w <<<"$marked_blocks $distant_block"))) "the copies on $1"
+	with_array "$1" "$array" "perl /run/search /dev/md/$array $((luks_header + marked_start)) $marked_blocks" | sort >"$dir/$1.places"
+	equals "$(wc -l <"$dir/$1.places")" $((2 * $(wc -w <<<"$marked_blocks"))) "the copies on $1"
 }
 
 marked() {
-	on node1 "fallocate -l 16M $marked && dd if=/dev/urandom of=$marked bs=1M count=16 iflag=fullblock conv=notrunc,fsync status=none"
-	marked_start=$(on node1 xfs_bmap $marked | sed -n '2s/.*32767\]: \([0-9]*\)\.\..*/\1/p')
+	on node1 "fallocate -l 4M $marked && dd if=/dev/urandom of=$marked bs=1M count=4 iflag=fullblock conv=notrunc,fsync status=none"
+	marked_start=$(on node1 xfs_bmap $marked | sed -n '2s/.*8191\]: \([0-9]*\)\.\..*/\1/p')
 	[ "$marked_start" ] || fail "the file is not in one piece"
 	marked_start=$((marked_start / 8))
 	search_members node1
@@ -131,36 +130,23 @@ none_loses() {
 	[ "$alone" ] || fail "the resync has copied no wrong block"
 	for _ in 1 2; do
 		compared
-		equals "$(differences "select(.in_file != $((4096 * distant_block))).decided" | uniq -c | xargs)" "$(wc -w <<<"$marked_blocks") false" "the votes"
+		equals "$(differences .decided | uniq -c | xargs)" "$(wc -w <<<"$marked_blocks") false" "the votes"
 	done
 	for block in $alone; do
 		equals "$(sum_of_copy node1 "$block" "${good[block]%% *}")" "${good[block]#* }" "the only good copy of block $block"
 	done
 }
 
-# All that a node has written lately is in its activity log, and counts as copied. Another size for the log empties it.
-empty_log() { # NODE MINOR
-	on "$1" "size=\$(drbdsetup show r1 --show-defaults | sed -n 's/.*al-extents[^0-9]*\([0-9]*\).*/\1/p') &&
-		drbdsetup disk-options $2 --al-extents=\$((size - 1)) && drbdsetup disk-options $2 --al-extents=\$size"
-}
-
-# Only DRBD's handler knows of this one. It copies the marked blocks, but not the distant one.
+# Only DRBD's handler knows of this one.
 small_resync() {
 	local block alone good=()
-	until_true 120 "node1 has an empty activity log" empty_log node1 0
-	until_true 120 "$replica_node has one" empty_log "$replica_node" 1
 	mark "$replica_node misses a few writes"
 	on "$replica_node" drbdadm disconnect r1
 	for block in $marked_blocks; do rewrite_block "$block"; done
 	spoil_in_turn
-	spoil_copy node1 $distant_block 1
 	on "$replica_node" drbdadm connect r1
 	until_true 900 "the resync is over" on node1 "grep ' 0: cs:Connected .*UpToDate/UpToDate' /proc/drbd"
 	none_loses
-	equals "$(differences 'select(.decided) | "\(.in_file / 4096) \(.node) \(.disk)"')" \
-		"$distant_block node1 $(disk_of_copy node1 $distant_block 1)" \
-		"the block that was not copied ($(on node1 "journalctl -b -o cat -g 'for the scrub' || true"))"
-	rewrite_block $distant_block
 	forget_differences
 	until_true 900 "all are healthy" all_healthy
 }

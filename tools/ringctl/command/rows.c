@@ -318,7 +318,7 @@ static const struct row rows[] = {
 {"complete", NULL, "WORD...", .run = cmd_complete, .read_only = true, .verbatim = true,
 	.purpose = "list what may come next, for the shell"},
 {"disk", "finish", "", .run = cmd_disk_finish, .purpose = "record the disks and continue a replacement, at boot"},
-{"copies", "state|read|fetch|store|marks", "VOLUME", .run = cmd_copies, .read_only = true, OPTIONS(ROOT),
+{"copies", "state|read|fetch|store", "VOLUME", .run = cmd_copies, .read_only = true, OPTIONS(ROOT),
 	.purpose = "answer the node that leads a scrub"},
 {"event-log", "sync", "", .run = cmd_event_log, .read_only = true, OPTIONS({.name = "once"}, ROOT),
 	.purpose = "store new events, and exchange them with all nodes"},

@@ -13,7 +13,7 @@
 #include "ringctl/probe/login_screen.h"
 #include "ringctl/probe/record.h"
 #include "ringctl/probe/scrub_files.h"
-#include "ringctl/scrub/resyncs.h"
+#include "sys/host/probe_drbd.h"
 #include "sys/host/tpm.h"
 #include "sys/log/event_log.h"
 #include "sys/log/fault.h"
@@ -78,18 +78,17 @@ static int monitor_screen(const struct self *self, const char *root)
 	return login_screen_write(&self->cluster, self->node, NULL, root, &report_stderr) < 0 ? EXIT_UNWELL : EXIT_FINE;
 }
 
-/* The scrub's vote must know of each resync (plan/scrub/vote.h), also while the profile has an error. */
-static int before_resync(struct call *call)
+/*
+ * The scrub's vote must know of each resync (plan/scrub/vote.h), also while the profile has an error. So the volume's
+ * minor is not known here, and the bytes of both count.
+ */
+static void note_resync(const char *root)
 {
 	const char *volume = getenv("DRBD_RESOURCE");
-	if (!volume)
-		return EXIT_FINE;
-	const struct replica_history history = scrub_history_add_resync(call->root, volume);
-	const struct self *self = call_self(call);
-	const int status = monitor_rescue(self, call->root), minor = self_minor(self, volume);
-	if (minor >= 0)
-		resyncs_record(self, minor, &history);
-	return status;
+	struct drbd_state drbd[2];
+	probe_drbd(root, drbd, 2);
+	if (volume)
+		scrub_history_add_resync(root, volume, drbd[0].differ + drbd[1].differ);
 }
 
 int cmd_monitor(struct call *call)
@@ -98,11 +97,12 @@ int cmd_monitor(struct call *call)
 	if (call_is(call, "pacemaker")) /* a typing error in the profile must not keep it from that */
 		return monitor_pacemaker(call->root);
 	if (call_is(call, "rescue"))
-		return before_resync(call);
+		note_resync(call->root);
 	return (call_is(call, "stalls")	    ? monitor_stalls
 		: call_is(call, "health")   ? monitor_health
 		: call_is(call, "screen")   ? monitor_screen
 		: call_is(call, "blocks")   ? monitor_blocks
+		: call_is(call, "rescue")   ? monitor_rescue
 		: call_is(call, "proof")    ? monitor_proof
 		: call_is(call, "lan")	    ? monitor_lan
 		: call_is(call, "hosts")    ? monitor_hosts

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/random.h>
 #include <time.h>
 #include <unistd.h>
@@ -42,7 +43,7 @@ void scrub_history_drop(const char *root, const char *volume)
 }
 
 /* A history that may lack a resync must not be believed. */
-static struct replica_history update(const char *root, const char *volume, unsigned resyncs, unsigned uses)
+static struct replica_history update(const char *root, const char *volume, uint64_t resynced, unsigned uses)
 {
 	const struct path path = path_format(HISTORY, root, volume);
 	const int lock = lock_take(path_format(HISTORY_LOCK, root).s, LOCK_EXCLUSIVE, LOCK_SECONDS, &report_stderr);
@@ -50,12 +51,12 @@ static struct replica_history update(const char *root, const char *volume, unsig
 	struct replica_history history = replica_history_read(old);
 	bool stored = lock >= 0;
 	json_object_put(old);
-	if (stored && (!history.id || resyncs || uses)) {
+	if (stored && (!history.id || resynced || uses)) {
 		uint32_t random = 0;
 		struct json_object *o = json_object_new_object();
 		if (!history.id && getrandom(&random, sizeof random, 0) == sizeof random)
 			history.id = random;
-		history.resyncs += resyncs;
+		history.resynced += resynced;
 		history.uses += uses;
 		replica_history_put(o, &history);
 		stored = publish_json(path.s, o, 0644, &report_stderr) == 0;
@@ -71,9 +72,9 @@ struct replica_history scrub_history(const char *root, const char *volume)
 	return update(root, volume, 0, 0);
 }
 
-struct replica_history scrub_history_add_resync(const char *root, const char *volume)
+void scrub_history_add_resync(const char *root, const char *volume, uint64_t bytes)
 {
-	return update(root, volume, 1, 0);
+	update(root, volume, MAX(bytes, BAD_BLOCK), 0);
 }
 
 void scrub_history_add_use(const char *root, const char *volume)

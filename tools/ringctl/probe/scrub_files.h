@@ -15,8 +15,11 @@ int scrub_record_store(const struct scrub_record *record, const char *root, cons
 
 /* Begins a history if there is none. Its id is 0 if that fails. */
 struct replica_history scrub_history(const char *root, const char *volume);
-/* This node is about to be the source of a resync. If this or the next cannot be stored, the history is dropped. */
-struct replica_history scrub_history_add_resync(const char *root, const char *volume);
+/*
+ * This node is about to send so many bytes in a resync. It counts even with none, since guests write until it begins.
+ * If this or the next cannot be stored, the history is dropped.
+ */
+void scrub_history_add_resync(const char *root, const char *volume, uint64_t bytes);
 /* Guests may write to the volume here from now on. */
 void scrub_history_add_use(const char *root, const char *volume);
 /* This replica is about to get data from the other one in a way that the other node does not count. */

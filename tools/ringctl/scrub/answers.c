@@ -3,11 +3,10 @@
  * A node's part in a comparison. Nodes of different releases speak this:
  *
  *   step    request                                answer
- *   state   blocks: [OFFSET, ...], or nothing      copies, history, disks by slot, record, sent: see resyncs_find()
+ *   state                                          copies, history, disks by slot, record
  *   read    secret, ranges: [BEGIN, END, ...]      copies, prints: a struct copy for each copy of each range
  *   fetch   offset                                 blocks: slot, and content if it is readable
  *   store   the record
- *   marks   size of the volume                     extents: those that DRBD may have marked for a resync
  */
 #include <nettle/base16.h>
 #include <stdlib.h>
@@ -18,7 +17,6 @@
 #include "disk/direct.h"
 #include "members.h"
 #include "pair.h"
-#include "resyncs.h"
 #include "ringctl/commands.h"
 #include "ringctl/probe/gather.h"
 #include "ringctl/probe/scrub_files.h"
@@ -60,27 +58,12 @@ static void add_disks(struct json_object *list, const struct members *m)
 	}
 }
 
-static void add_sent(struct json_object *list, const struct members *m, const struct replica_history *history,
-		     struct json_object *request)
-{
-	const size_t count = json_length(request, "blocks");
-	uint64_t *offset = xcalloc(2 * count + 1, sizeof *offset), *last = offset + count;
-	for (size_t i = 0; i < count; i++)
-		offset[i] = json_object_get_uint64(json_item(request, "blocks", i));
-	resyncs_find(last, offset, count, m->self->root, self_volume(m->self, m->minor)->name, history);
-	for (size_t i = 0; i < count; i++)
-		json_object_array_add(list, json_object_new_uint64(last[i]));
-	free(offset);
-}
-
-static void answer_state(struct json_object *answer, const struct members *m, struct json_object *request)
+static void answer_state(struct json_object *answer, const struct members *m)
 {
 	const char *volume = self_volume(m->self, m->minor)->name;
 	const struct replica_history history = scrub_history(m->self->root, volume);
 	struct scrub_record record;
 	replica_history_put(json_put_object(answer, "history"), &history);
-	add_sent(json_put_array(answer, "sent"), m, &history, request);
-	resyncs_note_settings(m->self, m->minor);
 	add_disks(json_put_array(answer, "disks"), m);
 	scrub_record_load(&record, m->self->root, volume);
 	json_object_object_add(answer, "record", scrub_record_json(&record));
@@ -145,13 +128,11 @@ struct json_object *copies_answer(const struct self *self, int minor, const char
 	struct members members;
 	if (strcmp(step, "store") == 0) {
 		answer_store(self, minor, request, &report);
-	} else if (strcmp(step, "marks") == 0 || members_check(self, minor, &report) == 0) {
+	} else if (members_check(self, minor, &report) == 0) {
 		const bool opened = members_open(&members, self, minor, &report) == 0;
 		json_put_number(answer, "copies", members.copies);
 		if (opened && strcmp(step, "state") == 0)
-			answer_state(answer, &members, request);
-		else if (opened && strcmp(step, "marks") == 0)
-			resyncs_answer_marks(answer, &members, (uint64_t)json_int(request, "size"), &report);
+			answer_state(answer, &members);
 		else if (opened && strcmp(step, "fetch") == 0)
 			answer_fetch(answer, &members, (uint64_t)json_int(request, "offset") / BAD_BLOCK * BAD_BLOCK);
 		else if (opened)

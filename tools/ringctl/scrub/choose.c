@@ -83,10 +83,12 @@ static int by_offset(const void *one, const void *other)
 	return (a->offset > b->offset) - (a->offset < b->offset);
 }
 
-static int choose_all(struct node_pair *p, struct pair_state *state, struct scrub_record *r, int replica)
+static int choose_all(struct node_pair *p, const struct pair_state *state, struct scrub_record *r, int replica)
 {
+	const struct vote_facts facts = {
+		.owner = OWNER_GUEST, .baseline = r->baseline, .history = {state->history[0], state->history[1]}};
 	struct block_files files;
-	uint64_t *offset = xcalloc(r->differences, sizeof *offset), (*sent)[2] = xcalloc(r->differences, sizeof *sent);
+	uint64_t *offset = xcalloc(r->differences, sizeof *offset);
 	qsort(r->difference, r->differences, sizeof *r->difference, by_offset);
 	for (size_t i = 0; i < r->differences; i++)
 		offset[i] = r->difference[i].offset;
@@ -94,18 +96,10 @@ static int choose_all(struct node_pair *p, struct pair_state *state, struct scru
 	for (size_t i = 0; result == 0 && i < files.count; i++)
 		if (block_file_is_in_use(p->self, p->volume->name, files.file[i].path))
 			result = report_error(&p->report, files.file[i].path + 1, "its guest runs; shut it down first");
-	if (result == 0)
-		result = pair_state_for(p, state, offset, r->differences, sent);
-	for (size_t i = 0; result == 0 && i < r->differences; i++) {
-		const struct vote_facts facts = {.owner = OWNER_GUEST,
-						 .baseline = r->baseline,
-						 .history = {state->history[0], state->history[1]},
-						 .sent = {sent[i][0], sent[i][1]}};
+	for (size_t i = 0; result == 0 && i < r->differences; i++)
 		if (block_files_first(&files, i))
 			result = choose_block(p, &r->difference[i], replica, facts, &files, i);
-	}
 	block_files_free(&files);
-	free(sent);
 	free(offset);
 	return result;
 }

@@ -110,12 +110,15 @@ static int done_with(struct json_object *answer[2], int result)
 	return result;
 }
 
-static void take_state(const struct node_pair *p, struct pair_state *state, struct json_object *answer[2])
+int pair_state(struct node_pair *p, struct pair_state *state, struct scrub_record *record)
 {
+	struct json_object *answer[2], *kept[2];
+	const int result = ask_both(p, "state", json_object_new_object(), answer);
 	state->copies = 0;
 	for (int i = 0; i < 2; i++) {
 		state->copies += (unsigned)json_int(answer[i], "copies");
 		state->history[i] = replica_history_read(json_member(answer[i], "history", json_type_object));
+		kept[i] = json_member(answer[i], "record", json_type_object);
 		for (size_t slot = 0; slot < DISKS_MAX; slot++) {
 			struct json_object *o = json_item(answer[i], "disks", slot);
 			struct scrub_disk *disk = &state->disk[i][slot];
@@ -124,43 +127,8 @@ static void take_state(const struct node_pair *p, struct pair_state *state, stru
 			text_fit(disk->serial, sizeof disk->serial, "%s", json_string(o, "serial"));
 		}
 	}
-}
-
-int pair_state(struct node_pair *p, struct pair_state *state, struct scrub_record *record)
-{
-	struct json_object *answer[2], *kept[2];
-	const int result = ask_both(p, "state", json_object_new_object(), answer);
-	take_state(p, state, answer);
-	for (int i = 0; i < 2; i++)
-		kept[i] = json_member(answer[i], "record", json_type_object);
-	scrub_record_read(record, kept[json_int(kept[1], "serial") > json_int(kept[0], "serial")]);
-	return done_with(answer, result);
-}
-
-int pair_state_for(struct node_pair *p, struct pair_state *state, const uint64_t *offset, size_t count,
-		   uint64_t (*sent)[2])
-{
-	struct json_object *request = json_object_new_object(), *list = json_put_array(request, "blocks"), *answer[2];
-	for (size_t i = 0; i < count; i++)
-		json_object_array_add(list, json_object_new_uint64(offset[i]));
-	const int result = ask_both(p, "state", request, answer);
-	take_state(p, state, answer);
-	for (size_t i = 0; i < count; i++)
-		for (int k = 0; k < 2; k++) {
-			struct json_object *number = json_item(answer[k], "sent", i);
-			sent[i][k] = number ? json_object_get_uint64(number) : UINT64_MAX;
-		}
-	return done_with(answer, result);
-}
-
-int pair_marks(struct node_pair *p, uint64_t size, struct extent_set marked[2])
-{
-	struct json_object *request = json_object_new_object(), *answer[2];
-	json_put_number(request, "size", (int64_t)size);
-	int result = ask_both(p, "marks", request, answer);
-	for (int i = 0; i < 2 && result == 0; i++)
-		if (!(marked[i].bit = copies_bytes(answer[i], "extents", marked[i].bytes)))
-			result = report_error(&p->report, pair_node(p, i), "its answer is not understood");
+	if (record)
+		scrub_record_read(record, kept[json_int(kept[1], "serial") > json_int(kept[0], "serial")]);
 	return done_with(answer, result);
 }
 

@@ -11,7 +11,6 @@
 #include <signal.h>
 
 #include "plan/health/bad_block.h"
-#include "plan/scrub/copied.h"
 #include "plan/scrub/scrub_record.h"
 #include "ringctl/self.h"
 
@@ -38,14 +37,8 @@ struct pair_state {
 	struct scrub_disk disk[2][DISKS_MAX]; /* by slot */
 	unsigned copies;
 };
-/* Also fails if the copies cannot be compared now. record is overwritten with the newer one. */
+/* Also fails if the copies cannot be compared now. record, unless it is NULL, is overwritten with the newer one. */
 int pair_state(struct node_pair *pair, struct pair_state *state, struct scrub_record *record);
-/* The same for a vote on these blocks. sent[i] becomes that of struct vote_facts, for the block at offset[i]. */
-int pair_state_for(struct node_pair *pair, struct pair_state *state, const uint64_t *offset, size_t count,
-		   uint64_t (*sent)[2]);
-
-/* Before a resync. Gets the bits of each replica's set, to be freed; its bytes are given. size: of the volume. */
-int pair_marks(struct node_pair *pair, uint64_t size, struct extent_set marked[2]);
 
 /* Counts up the record's serial, and stores it on both nodes. */
 int pair_store(struct node_pair *pair, struct scrub_record *record);

@@ -17,7 +17,7 @@ static void print_differences(const struct scrub_record *r, const char *volume)
 		char *where = difference_where(d, volume), *disk = scrub_disk_name(&d->disk);
 		TABLE_ROW(&table, where);
 		table_cell(&table, MOOD_PLAIN, "%" PRIu64, *d->path ? d->in_file : d->offset);
-		table_cell(&table, MOOD_PLAIN, "%s", d->decided ? "decided" : "undecided");
+		table_cell(&table, MOOD_PLAIN, "%s", d->decided ? "decided" : d->likely ? "likely" : "undecided");
 		table_cell(&table, MOOD_PLAIN, "%s", *d->disk.node ? disk : "-");
 		table_cell(&table, d->excused ? MOOD_PLAIN : MOOD_BAD, "%s",
 			   d->excused ? "the guest, or hardware" : "hardware");

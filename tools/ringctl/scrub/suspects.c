@@ -66,7 +66,9 @@ static void tell(struct comparison *c, const struct difference *d)
 	struct text text = TEXT_NULL;
 	text_add(&text, "%s: the copies of a block in %s differ, at byte %" PRIu64 "; ", volume, where,
 		 *d->path ? d->in_file : d->offset);
-	if (!d->decided)
+	if (d->likely && !d->excused)
+		text_add(&text, "the one on %s is probably wrong, but a resync has made the vote unsure", disk);
+	else if (!d->decided)
 		text_add(&text, "no vote can tell which is right");
 	else if (d->excused)
 		text_add(&text, "the one on %s is outvoted, which the guest itself may have caused", disk);
@@ -89,7 +91,7 @@ static enum block_owner owner_of(const struct block_file *file)
 	return starts_with(file->path, "/iso/") || ends_with(file->path, ".xml") ? OWNER_HOST : OWNER_GUEST;
 }
 
-static void hold_vote(struct comparison *c, const struct pair_state *state, uint64_t offset, const uint64_t sent[2],
+static void hold_vote(struct comparison *c, const struct pair_state *state, uint64_t offset,
 		      const struct copies *copies, const struct block_file *file)
 {
 	const struct difference *old = scrub_record_find(&c->record, offset);
@@ -100,8 +102,8 @@ static void hold_vote(struct comparison *c, const struct pair_state *state, uint
 		.primary = c->pair.minor,
 		.baseline = c->record.baseline,
 		.history = {state->history[0], state->history[1]},
-		.sent = {sent[0], sent[1]},
 		.was_undecided = old && !old->decided,
+		.was_likely = old && old->likely,
 		.was_excused = old && old->excused,
 	});
 	if (vote.result != VOTE_OUTVOTED && vote.result != VOTE_UNDECIDED) {
@@ -110,12 +112,13 @@ static void hold_vote(struct comparison *c, const struct pair_state *state, uint
 	}
 	struct difference d = {.offset = offset,
 			       .decided = vote.result == VOTE_OUTVOTED,
+			       .likely = vote.likely,
 			       .excused = vote.excused,
 			       .path = file ? file->path : "",
 			       .in_file = file ? file->in_file : 0};
 	if (vote.odd >= 0)
 		d.disk = state->disk[copies->copy[vote.odd].replica][copies->copy[vote.odd].slot];
-	if (!old && d.decided && !d.excused)
+	if (!old && (d.decided || d.likely) && !d.excused)
 		scrub_record_strike(&c->record, &d.disk);
 	if (!scrub_record_list(&c->record, &d)) {
 		c->record.current.unlisted++;
@@ -150,20 +153,18 @@ static int hold_votes(struct comparison *c, const struct suspect *suspect, size_
 	struct block_files files;
 	struct pair_reading reading = {0};
 	struct pair_state state;
-	uint64_t *offset = xcalloc(count, sizeof *offset), (*sent)[2] = xcalloc(count, sizeof *sent);
+	uint64_t *offset = xcalloc(count, sizeof *offset);
 	for (size_t i = 0; i < count; i++)
 		offset[i] = suspect[i].offset;
 	const bool known = block_files_find(&files, c->pair.self, c->pair.minor, offset, count, &c->pair.report) == 0 &&
-			   read_suspects(c, &reading, suspect, count) == 0 &&
-			   pair_state_for(&c->pair, &state, offset, count, sent) == 0;
+			   read_suspects(c, &reading, suspect, count) == 0 && pair_state(&c->pair, &state, NULL) == 0;
 	for (size_t i = 0; known && i < count; i++) {
 		const struct copies copies = reading_copies(&reading, i);
 		if (is_unchanged(c, &suspect[i], &copies))
-			hold_vote(c, &state, offset[i], sent[i], &copies, block_files_first(&files, i));
+			hold_vote(c, &state, offset[i], &copies, block_files_first(&files, i));
 	}
 	reading_free(&reading);
 	block_files_free(&files);
-	free(sent);
 	free(offset);
 	return known ? 0 : -1;
 }
