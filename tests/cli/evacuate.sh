@@ -28,7 +28,7 @@ show_evidence() { cat log said; }
 fault=node1/run/ringlet/faults/diskless-own
 go='systemd-run --quiet --wait --pipe --collect /usr/lib/ringlet/visit go r1 node3 db web'
 
-await 'the finding' grep -qs '^volume-diskless.r1.*ringctl drain node1.*node3 is in maintenance' $fault
+await 'the finding' grep -qs '^volume-diskless.r1.*let node1 enter and exit maintenance.*node3 is in maintenance' $fault
 [ ! -s log ] || fail "something was done beside a drained node: $(<log)"
 
 # A migration that fails moves nothing, and is tried again.

@@ -24,7 +24,7 @@ guest 1 reboot db
 says 'db: error: does not run'
 
 play crm_resource 'pid=root/run/libvirt/qemu/web.pid
-case $* in *Stopped*) echo stop && mv $pid off ;; *) echo start && mv off $pid ;; esac >>asked'
+case $* in *Stopped*) echo stop && mv $pid off ;; *target-role*) echo start && mv off $pid ;; esac >>asked'
 guest 0 reboot web
 says 'web runs on node1'
 [ "$(xargs <asked)" = 'stop start' ] || fail "$(cat asked)"

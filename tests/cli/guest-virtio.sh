@@ -30,7 +30,7 @@ qemu_runs root dc
 sed "s|<devices>|&<controller type='pci' index='1' model='pcie-root-port'/>|" $guests/dc/domain.xml >running
 play virsh 'case $* in *dumpxml*) cat running ;; *guest-get-disks*) cat disks ;; *) echo "$*" >>asked ;; esac'
 play crm_resource 'pid=root/run/libvirt/qemu/dc.pid
-case $* in *Stopped*) echo stop && mv $pid off ;; *) echo start && mv off $pid ;; esac >>asked'
+case $* in *Stopped*) echo stop && mv $pid off ;; *target-role*) echo start && mv off $pid ;; esac >>asked'
 sed -i "s|</disk>|&<disk type='file' device='disk'><source file='/srv/r1/guests/dc/disk2.raw'/></disk>|;T;:a;n;ba" running
 guest 1 'only for --undo' virtio dc --force
 guest 1 'agent does not list its disks' virtio dc --yes
