@@ -171,7 +171,7 @@ test_fourth_node() {
 test_rule_3() {
 	leaves node1 'kernel <6>[9.0] br0: port 2 entered forwarding state' 'kernel <4>[9.1] hrtimer: interrupt took 9 ns' \
 		'process 3 ringlet-care.service ringctl' 'process 99 session-4.scope sshd-session' 'file /srv/r1/guests/guest2/disk2.raw' \
-		'attribute ringlet-memory' 'attribute ringlet-needs'
+		'attribute ringlet-memory' 'attribute ringlet-needs' 'file /srv/r1/.tables/131.changes'
 	verdict
 	leaves node1 'attribute ringlet-lacks-guest1' 'file /run/ringlet/reserved-r1'
 	verdict 'rule 3: node1 has a left-over attribute: ringlet-lacks-guest1' 'rule 3: node1 has a left-over file: /run/ringlet/reserved-r1'

@@ -74,7 +74,7 @@ def kernel_news($node):
 # Guests and volumes may be anywhere, so things are compared without their numbers.
 def shape: gsub("\\b(?<word>guest|node|r)[0-9]\\b"; .word);
 def expected:
-	test("^/srv/r/(load(/.*)?|snapshots(/guest)?|\\.backup|guests/guest/(disk2\\.raw(\\.added)?|last-stop))$") or
+	test("^/srv/r/(load(/.*)?|snapshots(/guest)?|\\.backup|\\.tables/[0-9]+(\\.changes)?|guests/guest/(disk2\\.raw(\\.added)?|last-stop))$") or
 	test("^ringlet-(proves|upload|verified|tried|gone|since|stored|tested|done|memory|needs)\\b");
 def left_over($kind):
 	[things("base"; $kind).text | shape] as $base
