@@ -4,7 +4,7 @@
 # Its analyzer takes seconds for each file. So it skips those that, with their headers, are as in the commit $passed.
 # shellcheck disable=SC2046,SC2086,SC2089,SC2090 # no path or flag has a space, and the quotes are for C
 set -eu
-passed=e771afe7
+passed=62e33893
 command -v clang-tidy >/dev/null || { echo "clang-tidy is not installed"; exit 77; }
 export flags='-std=gnu11 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 -DRINGLET_VERSION="0" -DRINGLET_BUILD="0" -DRINGLET_CONTACT="" -I. -Ilib -Itools -isystem /usr/include/libxml2'
 
