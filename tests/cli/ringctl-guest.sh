@@ -665,7 +665,7 @@ test_move_killed() {
 	is_stopped() { cib_has '//primitive[@id="vm-web"]//nvpair[@name="target-role"]'; }
 	play care "install -D cib.xml root/var/lib/pacemaker/cib/cib.xml && ringctl care >>cared 2>&1"
 	play crm_resource '/usr/sbin/crm_resource "$@" && rm -f root/run/libvirt/qemu/web.pid'
-	play rsync 'care; kill -KILL $PPID'
+	play rsync "care; kill -KILL \$PPID"
 	kill_a_move() {
 		qemu_runs root web
 		ends 137 guest move web r2

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * A move, rollback, restore or reboot stops its guest as a person would, and starts it afterwards. If the command or its
- * node dies in between, or the start fails, the guest would stay off in a cluster that calls itself healthy.
+ * A move, rollback, restore or reboot stops its guest as a person would, and starts it afterwards. If the command or
+ * its node dies in between, or the start fails, the guest would stay off in a cluster that calls itself healthy.
  */
 #include <stdlib.h>
 #include <string.h>
