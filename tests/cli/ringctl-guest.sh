@@ -658,31 +658,65 @@ test_move_fails() {
 	answers 1 move lone r2 <<<"lone: error: its saved memory cannot be used on another volume; start it first"
 }
 
-# The guest is off for the move, which is killed. Care starts it, but not beside the command, nor while its copy may land.
-test_move_killed() {
+# Its process ends when Pacemaker is told to stop it.
+with_running_web() {
 	with_guests
 	with_r2
-	is_stopped() { cib_has '//primitive[@id="vm-web"]//nvpair[@name="target-role"]'; }
 	play care "install -D cib.xml root/var/lib/pacemaker/cib/cib.xml && ringctl care >>cared 2>&1"
-	play crm_resource '/usr/sbin/crm_resource "$@" && rm -f root/run/libvirt/qemu/web.pid'
+	play crm_resource <<-'END'
+		/usr/sbin/crm_resource "$@" || exit
+		[[ $* = *Stopped ]] || exit 0
+		rm -f root/run/libvirt/qemu/web.pid
+		[ ! -e sudden ] || { rm sudden && kill -KILL $PPID; }
+	END
+	qemu_runs root web
+}
+is_stopped() { cib_has '//primitive[@id="vm-web"]//nvpair[@name="target-role"]'; }
+
+# The guest is off for the move, which is killed. Care starts it, but not beside the command, nor while its copy may land.
+test_move_killed() {
+	with_running_web
 	play rsync "care; kill -KILL \$PPID"
-	kill_a_move() {
-		qemu_runs root web
-		ends 137 guest move web r2
-		is_stopped || fail "it was started during the move: $(cat cared)"
-	}
-	kill_a_move
+	ends 137 guest move web r2
+	is_stopped || fail "it was started during the move: $(cat cared)"
 	flock root/srv/r2/guests/.web.moving care
 	is_stopped || fail "it was started while its copy was landing"
+	file_has root/run/ringlet/faults/resume guest-left-off
 	care
 	! is_stopped || fail "it stays off: $(cat cared)"
 	file_has cared 'web starts again'
 	file_lacks cib.xml ringlet-resume
+	[ ! -e root/run/ringlet/faults/resume ] || fail "the finding stays"
 	nothing_left
 
-	kill_a_move
+	qemu_runs root web
+	ends 137 guest move web r2
 	succeeds guest stop web
 	care
+	is_stopped || fail "a person's stop has not had the last word"
+}
+
+# The move dies with the stop, and so does its repetition. The copy has become a guest, but Pacemaker never hears of that.
+test_move_killed_twice() {
+	with_running_web
+	touch sudden && ends 137 guest move web r2
+	touch sudden && ends 137 guest move web r2
+	cp -a $folder/web root/srv/r2/guests/
+	refused 'may still arrive on r2' flock root/srv/r2/guests/web ringctl guest start web --no-wait
+	flock root/srv/r2/guests/web care
+	is_stopped || fail "it was started while its copy was landing"
+	care
+	! is_stopped || fail "it stays off: $(cat cared)"
+	cib_has '//rsc_colocation[@rsc="vm-web" and @with-rsc="r1-fs"]' || fail "Pacemaker: $(cat cib.xml)"
+}
+
+test_stop_during_a_move() {
+	with_running_web
+	play rsync <<-'END'
+		cp -a "${*: -2:1}." "${*: -1}" && ringctl guest stop web
+	END
+	succeeds guest move web r2
+	says 'web is now on r2'
 	is_stopped || fail "a person's stop has not had the last word"
 }
 

@@ -120,13 +120,13 @@ static void test_journal_line(void **unused)
 static void test_every_pair_of_operations(void **unused)
 {
 	static const char *const verdicts[GUEST_OPERATIONS] = {
-		[OPERATION_START] = "pwwwwwpirprwr",	   [OPERATION_STOP] = "ippwiipippiwp",
-		[OPERATION_EDIT] = "wpwwwwpprrrwr",	   [OPERATION_DISK] = "wwwwwwprrrrwr",
-		[OPERATION_SNAPSHOT] = "wwwwwwprrrrwr",	   [OPERATION_CLONE] = "wwwwwwprrrrwr",
-		[OPERATION_ON_SNAPSHOT] = "pppppppprprwr", [OPERATION_BACKUP] = "wwpwwwpwwpwww",
-		[OPERATION_ROLLBACK] = "wpwwwwwirrrwr",	   [OPERATION_RESTORE] = "wpwwwwpirrrwr",
-		[OPERATION_MOVE] = "wwwwwwwirrrwr",	   [OPERATION_RENAME] = "wwwwwwwrrrrwr",
-		[OPERATION_REMOVE] = "wpwwwwwirrrwr",
+		[OPERATION_START] = "pwwwwwpirprwrw",	    [OPERATION_STOP] = "ippwiipippiwpw",
+		[OPERATION_EDIT] = "wpwwwwpprrrwrw",	    [OPERATION_DISK] = "wwwwwwprrrrwrw",
+		[OPERATION_SNAPSHOT] = "wwwwwwprrrrwrw",    [OPERATION_CLONE] = "wwwwwwprrrrwrw",
+		[OPERATION_ON_SNAPSHOT] = "pppppppprprwrp", [OPERATION_BACKUP] = "wwpwwwpwwpwwww",
+		[OPERATION_ROLLBACK] = "wpwwwwwirrrwrw",    [OPERATION_RESTORE] = "wpwwwwpirrrwrw",
+		[OPERATION_MOVE] = "wwwwwwwirrrwrw",	    [OPERATION_RENAME] = "wwwwwwwrrrrwrw",
+		[OPERATION_REMOVE] = "wpwwwwwirrrwrw",	    [OPERATION_RESUME] = "wwwwwwpirrrwrw",
 	};
 	(void)unused;
 	for (int wanted = 1; wanted < GUEST_OPERATIONS; wanted++)

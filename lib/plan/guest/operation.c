@@ -10,7 +10,7 @@ static const struct {
 	unsigned beside, interrupts;
 } operations[GUEST_OPERATIONS] = {
 	[OPERATION_START] = {"start", true, OP(START) | OP(ON_SNAPSHOT) | OP(RESTORE), OP(BACKUP)},
-	[OPERATION_STOP] = {"shutdown", true, ~(OP(DISK) | OP(RENAME)),
+	[OPERATION_STOP] = {"shutdown", true, ~(OP(DISK) | OP(RENAME) | OP(RESUME)),
 			    OP(START) | OP(SNAPSHOT) | OP(CLONE) | OP(BACKUP) | OP(MOVE)},
 	[OPERATION_EDIT] = {"change of settings", true, OP(STOP) | OP(ON_SNAPSHOT) | OP(BACKUP), 0},
 	[OPERATION_DISK] = {"change of disks", true, OP(ON_SNAPSHOT), 0},
@@ -24,6 +24,7 @@ static const struct {
 	[OPERATION_MOVE] = {"move", false, 0, OP(BACKUP)},
 	[OPERATION_RENAME] = {"rename", true, 0, 0},
 	[OPERATION_REMOVE] = {"removal", false, OP(STOP), OP(BACKUP)},
+	[OPERATION_RESUME] = {"start", true, OP(ON_SNAPSHOT), OP(BACKUP)},
 };
 
 enum operation_verdict operation_conflict(enum guest_operation wanted, enum guest_operation held)

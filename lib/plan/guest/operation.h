@@ -22,6 +22,7 @@ enum guest_operation {
 	OPERATION_MOVE,
 	OPERATION_RENAME,
 	OPERATION_REMOVE,
+	OPERATION_RESUME, /* ringctl care starts it; unlike a person's start, this must not overtake a stop */
 	GUEST_OPERATIONS
 };
 

@@ -260,6 +260,7 @@ export const CHECKS = {
 
 	'guest-failed': ['guests.md#start-stop-change-remove', start, logs],
 	'guest-stopped': ['guests.md#start-stop-change-remove', start],
+	'guest-left-off': ['guests.md#move-one-guest-to-another-volume', start, logs],
 	'guest-paused': ['reference/checks.md#guests', page('Show the volumes', 'storage'), logs],
 	'guest-stuck': [FAILURES, logs],
 	'guest-no-memory': ['guests.md#priorities', page('Choose a guest to shut down', 'guests'), force],

@@ -17,16 +17,27 @@
 #include "ringctl/guest/guest_pacemaker.h"
 #include "ringctl/guest/guest_read.h"
 #include "ringctl/guest/guest_snapshots.h"
+#include "ringctl/move/move.h"
 #include "ringctl/node_run.h"
 #include "sys/os/publish.h"
 #include "sys/pacemaker/backup_attrs.h"
 #include "sys/virt/guest_filling.h"
+
+/* A copy that landed after the start would lack the guest's new writes. guest_want() says if Pacemaker is silent. */
+static int call_off_move(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	struct guest_resource guest;
+	guest_resource_find(&guest, name, NULL);
+	return guest_site_volume(site, guest.volume) == volume ? move_call_off(site, &guest, report) : 0;
+}
 
 int guest_cmd_start(const struct guest_args *args, const struct guest_site *site, int volume, struct report *report)
 {
 	const struct path forced = path_format("%s" GUEST_FORCED, site->root, args->name);
 	const bool was_on =
 		args->force ? guest_site_runs(site, args->name) : guest_site_is_on(site, volume, args->name);
+	if (call_off_move(site, volume, args->name, report) < 0)
+		return -1;
 	if (args->force && publish_with_folders(forced.s, "", 0, 0644, report) < 0)
 		return -1;
 	if (guest_site_reconcile_for(site, volume, report) < 0 ||

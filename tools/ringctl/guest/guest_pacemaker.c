@@ -166,12 +166,15 @@ static void note_dismissed(const struct guest_site *site, const char *name, bool
 		unlink(path.s);
 }
 
-static int forget_resume(const struct guest_resource *known, struct report *report)
+/* resume: the volume; NULL removes the note. */
+static int note_resume(const struct guest_resource *known, const char *resume, struct report *report)
 {
-	return *known->resume ? ha_meta(ha_name(HA_GUEST, known->name).s, HA_META_RESUME, NULL, report) : 0;
+	return resume || *known->resume ? ha_meta(ha_name(HA_GUEST, known->name).s, HA_META_RESUME, resume, report) : 0;
 }
 
-static int want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report)
+/* The note comes before the stop and goes after the start, so the command may be cut off anywhere. */
+static int want(const struct guest_site *site, int volume, const char *name, bool running, const char *resume,
+		struct report *report)
 {
 	struct guest_settings settings;
 	struct guest_resource known;
@@ -186,7 +189,7 @@ static int want(const struct guest_site *site, int volume, const char *name, boo
 	if (note_wanted(site, name, running && boots, report) < 0)
 		return -1;
 	note_dismissed(site, name, !running && !settings.autostart);
-	if (!running && forget_resume(&known, report) < 0)
+	if (!running && note_resume(&known, settings.autostart && *known.name ? resume : NULL, report) < 0)
 		return -1;
 	if (!running && settings.autostart)
 		return ha_meta(id.s, "target-role", "Stopped", report);
@@ -196,7 +199,7 @@ static int want(const struct guest_site *site, int volume, const char *name, boo
 		return -1;
 	if (!settings.autostart && guest_mark(site, name, true, report) < 0)
 		return -1;
-	return ha_meta(id.s, "target-role", NULL, report) < 0 ? -1 : forget_resume(&known, report);
+	return ha_meta(id.s, "target-role", NULL, report) < 0 ? -1 : note_resume(&known, NULL, report);
 }
 
 /* Tells the agent whether it may pull the plug. An earlier shutdown that was given up must not count for this one. */
@@ -213,30 +216,49 @@ static int note_spared(const struct guest_site *site, int volume, const char *na
 	return 0;
 }
 
-int guest_want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report)
+static int want_off(const struct guest_site *site, int volume, const char *name, bool spared, const char *resume,
+		    struct report *report)
 {
-	if (!running)
-		note_spared(site, volume, name, false, report);
-	return want(site, volume, name, running, report);
-}
-
-int guest_want_shutdown(const struct guest_site *site, int volume, const char *name, struct report *report)
-{
-	const int result =
-		note_spared(site, volume, name, true, report) < 0 ? -1 : want(site, volume, name, false, report);
+	const int result = note_spared(site, volume, name, spared, report) < 0
+				   ? -1
+				   : want(site, volume, name, false, resume, report);
 	if (result < 0)
 		note_spared(site, volume, name, false, report);
 	return result;
 }
 
-int guest_want_later(const struct guest_site *site, int volume, const char *name, int on, struct report *report)
+int guest_want(const struct guest_site *site, int volume, const char *name, bool running, struct report *report)
 {
-	struct guest_settings settings;
-	if (guest_site_settings(&settings, site, volume, name, report) < 0)
+	return running ? want(site, volume, name, true, NULL, report)
+		       : want_off(site, volume, name, false, NULL, report);
+}
+
+int guest_want_shutdown(const struct guest_site *site, int volume, const char *name, struct report *report)
+{
+	return want_off(site, volume, name, true, NULL, report);
+}
+
+int guest_want_later(const struct guest_site *site, int volume, const char *name, int on, bool spared, bool *again,
+		     struct report *report)
+{
+	struct guest_resource known;
+	if (guest_resource_find(&known, name, report) < 0)
 		return -1;
-	return settings.autostart
-		       ? ha_meta(ha_name(HA_GUEST, name).s, HA_META_RESUME, guest_site_volume_name(site, on), report)
-		       : 0;
+	*again = *known.resume || (!known.stopped && guest_site_is_on(site, volume, name));
+	return want_off(site, volume, name, spared, *again ? guest_site_volume_name(site, on) : NULL, report);
+}
+
+bool guest_is_to_stay_off(const char *name)
+{
+	struct guest_resource known;
+	return guest_resource_find(&known, name, NULL) == 0 && known.stopped && !*known.resume;
+}
+
+void guest_forget_resume(const char *name, struct report *report)
+{
+	struct guest_resource known;
+	if (guest_resource_find(&known, name, report) == 0 && !known.stopped)
+		note_resume(&known, NULL, report);
 }
 
 int guest_moving_hold(const struct guest_site *site, const char *name, struct report *report)
@@ -311,17 +333,15 @@ int guest_want_reboot(const struct guest_site *site, int volume, const char *nam
 	void (*old[3])(int);
 	for (int i = 0; i < 3; i++)
 		old[i] = signal(signals[i], SIG_IGN);
-	int result = guest_want_shutdown(site, volume, name, report);
+	int result = want_off(site, volume, name, true, guest_site_volume_name(site, volume), report);
 	const bool told = result == 0;
-	if (told)
-		result = guest_want_later(site, volume, name, volume, report);
 	while (result == 0 && guest_site_runs(site, name) &&
 	       !node_state_is_busy(site->root, guest_site_volume_name(site, volume), name))
 		if (!await_more(&wait)) {
 			report_error(report, name, "Pacemaker has not begun to shut it down");
 			result = report_remedy(report, "for details", "journalctl -u pacemaker");
 		}
-	if (told && guest_want(site, volume, name, true, report) < 0) {
+	if (told && !guest_is_to_stay_off(name) && guest_want(site, volume, name, true, report) < 0) {
 		report_error(report, name, "may stay off");
 		result = report_remedy(report, "to start it", "ringctl guest start %s", name);
 	}

@@ -47,10 +47,16 @@ int guest_want(const struct guest_site *site, int volume, const char *name, bool
 /* Like guest_want() with false, but the guest gets its time while it writes, and runs on if it does not shut down. */
 int guest_want_shutdown(const struct guest_site *site, int volume, const char *name, struct report *report);
 /*
- * For a command that has just stopped a guest, and means to start it on the volume `on`. If it ends without another
- * guest_want(), `ringctl care` starts the guest, provided that has autostart. The command holds the guest's lock.
+ * Stops a guest for a command that holds its lock, and means to start it on the volume `on`. spared: as
+ * guest_want_shutdown() does. *again: it is to run afterwards. If the command then ends without another guest_want(),
+ * `ringctl care` starts the guest, provided that has autostart. 0 or -1.
  */
-int guest_want_later(const struct guest_site *site, int volume, const char *name, int on, struct report *report);
+int guest_want_later(const struct guest_site *site, int volume, const char *name, int on, bool spared, bool *again,
+		     struct report *report);
+/* True if a person has stopped the guest since then, or before. */
+bool guest_is_to_stay_off(const char *name);
+/* Removes the note for care from a guest that is no longer stopped. A start on a node of 0.6.0 leaves it. */
+void guest_forget_resume(const char *name, struct report *report);
 /* Has a running guest shut down in that way, and started. Returns when the shutdown has begun. 0 or -1. */
 int guest_want_reboot(const struct guest_site *site, int volume, const char *name, struct report *report);
 /* Marks this node for a guest with autostart = no, or takes the mark away. 0 or -1. */

@@ -150,9 +150,7 @@ static int has_room(const struct move *move, bool plan, struct report *report)
 
 static int stop(struct move *move, struct report *report)
 {
-	move->ran = guest_site_is_on(move->site, move->from, move->name);
-	if (guest_want_shutdown(move->site, move->from, move->name, report) < 0 ||
-	    (move->ran && guest_want_later(move->site, move->from, move->name, move->to, report) < 0))
+	if (guest_want_later(move->site, move->from, move->name, move->to, true, &move->ran, report) < 0)
 		return -1;
 	return guest_wait(move->site, move->name, false) == EXIT_FINE ? 0 : -1;
 }
@@ -261,14 +259,27 @@ static int bring_over(struct move *move, struct report *report)
 	return result;
 }
 
-int move_call_off(const struct guest_site *site, int from, int to, const char *name, struct report *report)
+/* "land" keeps its lock on the new folder until Pacemaker knows of that. With the dot, flock creates nothing. */
+static bool land_has_ended(const struct move *move)
 {
-	const struct move move = {site, name, from, to, .node = to ? guest_site_holder(site, to) : 0};
-	if (!to) /* it has left the ring */
+	const struct path folder = path_format("%s%s/.", root_of(move),
+					       guest_place(guest_site_volume_name(move->site, move->to), move->name).s);
+	return is_free(move) || there(move, RUN_ARGV("flock", "--nonblock", folder.s, "true"), 120, NULL) == 0;
+}
+
+int move_call_off(const struct guest_site *site, const struct guest_resource *guest, struct report *report)
+{
+	struct move move = {site, guest->name, guest_site_volume(site, guest->volume),
+			    .to = guest_site_volume(site, guest->resume)};
+	if (!guest->stopped || !move.to || move.to == move.from)
 		return 0;
-	if (!move.node || clear(&move, report) < 0 || !is_free(&move))
-		return report_error(report, name, "may still arrive on %s, so it is not started here",
-				    guest_site_volume_name(site, to));
+	move.node = guest_site_holder(site, move.to);
+	if (!move.node)
+		return 1;
+	if (clear(&move, NULL) < 0 || !land_has_ended(&move))
+		return report_error(report, guest->name,
+				    "its move was cut off, and it may still arrive on %s. It then starts by itself",
+				    guest->resume);
 	return 0;
 }
 
@@ -277,8 +288,11 @@ int move_call_off(const struct guest_site *site, int from, int to, const char *n
 static int start_there(const struct move *move, struct report *report)
 {
 	const char *const words[] = {"ringctl", "guest", "start", move->name, "--here", NULL};
-	if (move->node != move->site->self.node)
-		return node_run_attached(&move->site->self, move->node, words);
+	if (move->node != move->site->self.node) {
+		const int status = node_run_attached(&move->site->self, move->node, words);
+		guest_forget_resume(move->name, NULL);
+		return status;
+	}
 	if (guest_want(move->site, move->to, move->name, true, report) < 0)
 		return -1;
 	return guest_wait(move->site, move->name, true);
@@ -358,6 +372,7 @@ static int move_while_off(struct move *move, int hold, struct report *report)
 	const int removed =
 		failed ? 0 : guest_folder_remove(guest_site_folder(move->site, move->from, move->name).s, report);
 	close(hold); /* the lock would keep it from starting */
+	move->ran = move->ran && !guest_is_to_stay_off(move->name);
 	if (failed) {
 		stay(move, report);
 		return -1;

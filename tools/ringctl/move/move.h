@@ -7,6 +7,7 @@
 #include "base/argv.h"
 #include "plan/cib/ha_names.h"
 #include "ringctl/agent/domain.h"
+#include "ringctl/guest/guest_read.h"
 #include "ringctl/guest/guest_site.h"
 
 #define MOVE_COPY GUESTS_FOLDER "/.%s.moving" /* on the new volume, while rsync fills it */
@@ -38,8 +39,11 @@ char *move_change_cds(const struct move *move, char *xml);
 /* Does that to the definition in the copy of the guest's folder. */
 int move_store_cds(const struct move *move, struct report *report);
 
-/* After a move of a guest that was off: deletes its copy. 0: it can no longer arrive there, so it may start here. */
-int move_call_off(const struct guest_site *site, int from, int to, const char *name, struct report *report);
+/*
+ * Before a start on the guest's volume here, with its lock: deletes the copy of a move that has stopped the guest and
+ * was cut off. 0: no copy can take its place any more; 1: that is unknown, as the other volume is not in use.
+ */
+int move_call_off(const struct guest_site *site, const struct guest_resource *guest, struct report *report);
 
 /* ---- live.c. The caller holds guest_moving_hold() ---- */
 

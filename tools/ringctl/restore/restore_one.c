@@ -545,17 +545,16 @@ int restore_replace(struct guest_make *make, bool at_once, bool *ran, struct rep
 					 : guest_moving_hold(site, make->name, report);
 	if (hold < 0)
 		return -1;
-	*ran = guest_site_is_on(site, make->volume, make->name);
-	int result = guest_want(site, make->volume, make->name, false, report);
-	if (result == 0 && *ran)
-		result = guest_want_later(site, make->volume, make->name, make->volume, report);
-	if (result == 0 && *ran && at_once)
+	const bool on = guest_site_is_on(site, make->volume, make->name);
+	int result = guest_want_later(site, make->volume, make->name, make->volume, false, ran, report);
+	if (result == 0 && on && at_once)
 		result = guest_power_off(site, make->name, report);
 	if (result == 0 && guest_wait(site, make->name, false) != EXIT_FINE)
 		result = report_error(report, make->name, "did not stop, so it is not replaced");
 	if (result == 0)
 		result = exchange(make, report);
 	close(hold);
+	*ran = *ran && !guest_is_to_stay_off(make->name);
 	return result;
 }
 
