@@ -162,7 +162,7 @@ static void take_guest(struct ha_facts *ha, const struct ha_resource *r, const c
 
 static void take_failures(struct health_facts *facts, const struct ha_state *state)
 {
-	for (size_t i = 0; i < state->failed_actions; i++) {
+	for (size_t i = 0; state->failure && i < state->failed_actions; i++) {
 		const char *id = state->failure[i].id;
 		struct ha_guest *guest = find_guest(&facts->ha, id);
 		if (guest)
