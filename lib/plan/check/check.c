@@ -216,7 +216,7 @@ const struct check_spec checks[CHECKS] = {
 	"a guest has failed", "see journalctl on its node", .follows = CAUSE_QUORUM | CAUSE_NODE | CAUSE_STORAGE},
 [CHECK_GUEST_STOPPED] = {"guest-stopped", PART_GUEST, "guest", CRITICAL, SHARED,
 	"a guest should run, but does not", "start it", .follows = CAUSE_QUORUM | CAUSE_NODE},
-[CHECK_GUEST_LEFT_OFF] = {"guest-left-off", PART_GUEST, "guest", CRITICAL, ALLOWS_WORK,
+[CHECK_GUEST_LEFT_OFF] = {"guest-left-off", PART_GUEST, "guest", CRITICAL, 0,
 	"a command that had stopped a guest was cut off, and the guest cannot start yet", "mend the named cause"},
 [CHECK_GUEST_PAUSED] = {"guest-paused", PART_GUEST, "guest", CRITICAL, SHARED,
 	"a guest stands still", "mend the named cause", .follows = CAUSE_FULL | CAUSE_STORAGE},
