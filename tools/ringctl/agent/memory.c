@@ -190,8 +190,8 @@ int memory_release(const struct agent *agent, const char *guest, int lock)
 void memory_discard(const struct agent *agent, const char *guest)
 {
 	const struct path saved = state_file(agent, guest, "", ".state");
-	if (agent_qemu(agent, guest) && unlink(saved.s) == 0)
-		sync_folder_of(saved.s);
+	if (agent_qemu(agent, guest))
+		publish_remove(saved.s, NULL);
 }
 
 /* --- restoring -------------------------------------------------------------------------------- */

@@ -37,9 +37,7 @@ int scrub_record_store(const struct scrub_record *record, const char *root, cons
 /* This works on a full disk too. */
 void scrub_history_drop(const char *root, const char *volume)
 {
-	const struct path path = path_format(HISTORY, root, volume);
-	if (unlink(path.s) == 0)
-		sync_folder_of(path.s);
+	publish_remove(path_format(HISTORY, root, volume).s, NULL);
 }
 
 /* A history that may lack a resync must not be believed. */

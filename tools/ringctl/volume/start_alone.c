@@ -48,8 +48,7 @@ void alone_note_unmet(const struct self *self)
 static void remove_mark(const char *root, const char *name)
 {
 	const struct path path = path_format("%s%s", root, name);
-	if (unlink(path.s) == 0)
-		sync_folder_of(path.s);
+	publish_remove(path.s, NULL);
 }
 
 static void keep_quorum(struct health_facts *facts, const char *root)

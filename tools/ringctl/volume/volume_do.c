@@ -371,8 +371,7 @@ int volume_make_file_system(struct volume_work *work)
 void volume_forget_birth(const struct volume_work *work)
 {
 	const struct path mark = path_format(BIRTHS "/%s", work->name);
-	if (unlink(mark.s) == 0)
-		sync_folder_of(mark.s);
+	publish_remove(mark.s, NULL);
 }
 
 /*
